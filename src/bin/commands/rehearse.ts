@@ -43,7 +43,7 @@ ${formatUsage}
   --starts-in N      seconds that your own images take to start (default: 2)
   A default is a guess, and a guess never fails a deployment. In a pipeline, give --name, --hosts and your variables.
   Exit status: 0 if the deployment passes, 1 if it fails, 2 if it isn't checked: an env file, config or secret is
-  missing, an option is wrong, or the stack is too large.`;
+  missing, a guess makes Docker refuse it, an option is wrong, or the stack is too large.`;
 
 const { values, positionals } = readOptions(usage, {
   allowPositionals: true,

@@ -6,4 +6,4 @@ export { withoutUnused } from '../../emulator/docker/compose/model/select.ts';
 export type * from '../../emulator/docker/compose/model/types.ts';
 export { substitute as interpolateAsStack } from '../../emulator/docker/compose-file/interpolate.ts';
 export { targetOf } from '../../emulator/docker/compose/inline-files.ts';
-export { absolute } from '../../emulator/docker/compose/model/paths.ts';
+export { absolute, cleanPath } from '../../emulator/docker/compose/model/paths.ts';

@@ -1,3 +1,4 @@
+import { repositoryOf } from '../../../lab/rules/workloads.ts';
 import {
   runCommand,
   type EngineChoice,
@@ -17,7 +18,7 @@ import { checkLimits, checkTasks } from './limits.ts';
 import { readFiles, withLineFeeds, type ReadFiles } from './lines.ts';
 import { entriesIn, resolvedFiles } from './resolved.ts';
 import { rehearsalLab, StackLab, type Deployed } from './stack-lab.ts';
-import { isOwn, nodesToSpread, repositoryOf, type Beside } from './supply/index.ts';
+import { isOwn, nodesToSpread, type Beside } from './supply/index.ts';
 import { headerFor } from './swarm.ts';
 import { leftOut, twinOf, type TwinLab } from '../../../twin/index.ts';
 import type { Assumptions, RehearsalInput, ServiceChange } from './types.ts';

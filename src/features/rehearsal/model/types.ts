@@ -255,7 +255,7 @@ export type Severity = 'error' | 'warning' | 'risk';
 
 /** The result of a rehearsal in one line. Accepted findings and risks don't affect the outcome. */
 export interface RehearsalVerdict {
-  /** `unchecked`: a file that the deployment reads is missing. */
+  /** `unchecked`: a file that the deployment reads is missing, or Docker refuses it because of a guess. */
   readonly outcome: 'passes' | 'warns' | 'fails' | 'unchecked';
   readonly text: Text;
 }

@@ -1,7 +1,7 @@
+import { repositoryOf } from '../../../lab/rules/workloads.ts';
 import { reportsLimit } from '../../../lab/rules/limits.ts';
 import type { ServiceContent } from './stack-content.ts';
 import type { Diagnosis } from './diagnosis.ts';
-import { repositoryOf } from './supply/index.ts';
 import type { NotUp } from './types.ts';
 import { variablesAt, type AssumedVariable } from './variables.ts';
 

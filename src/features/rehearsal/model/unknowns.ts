@@ -1,8 +1,9 @@
+import { repositoryOf } from '../../../lab/rules/workloads.ts';
 import { say } from '../../../i18n/text.ts';
 import { leftOut } from '../../../twin/index.ts';
 import type { RehearsalSetup } from './setup.ts';
 import type { ServiceContent, StackContent } from './stack-content.ts';
-import { folder, repositoryOf, type Supplied } from './supply/index.ts';
+import { folder, type Supplied } from './supply/index.ts';
 import type { Facts, ServiceChange, Unknown } from './types.ts';
 
 const texts = {

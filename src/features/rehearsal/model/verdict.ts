@@ -151,5 +151,13 @@ function sentenceOf(facts: Facts, findings: readonly Finding[], hasGuessed: bool
 export function verdictOf(facts: Facts, findings: readonly Finding[], hasGuessed = false): RehearsalVerdict {
   const has = (level: 'error' | 'warning'): boolean => findings.some((finding) => failsOn(finding, level));
   const outcome = has('error') ? 'fails' : has('warning') || facts.refusal !== undefined ? 'warns' : 'passes';
-  return { outcome: facts.missingFiles ? 'unchecked' : outcome, text: sentenceOf(facts, findings, hasGuessed) };
+  const isAccepted = findings.some(
+    ({ kind, accepted }) => accepted !== undefined && kinds.get(kind)?.topic === 'refusal',
+  );
+  // A refusal that is no error rests on a guess, and nothing after it was tried.
+  const isUntried = facts.refusal !== undefined && outcome !== 'fails' && !isAccepted;
+  return {
+    outcome: facts.missingFiles || isUntried ? 'unchecked' : outcome,
+    text: sentenceOf(facts, findings, hasGuessed),
+  };
 }

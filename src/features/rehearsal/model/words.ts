@@ -1,9 +1,10 @@
+import { repositoryOf } from '../../../lab/rules/workloads.ts';
 import { say, type Text, type Values } from '../../../i18n/text.ts';
 import { leftOut, type TwinLab } from '../../../twin/index.ts';
 import type { Deployment } from './deploy.ts';
 import type { RehearsalSetup } from './setup.ts';
 import type { ServiceContent } from './stack-content.ts';
-import { anyPassword, folder, repositoryOf, type Supplied } from './supply/index.ts';
+import { anyPassword, folder, type Supplied } from './supply/index.ts';
 import { nodesOf } from './trials/losses.ts';
 import { mostLosses as most } from './trials/plan.ts';
 import type { Finding, Unknown } from './types.ts';

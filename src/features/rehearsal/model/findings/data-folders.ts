@@ -1,3 +1,4 @@
+import { isWithin } from '../../../../lab/rules/workloads.ts';
 import type { ServiceState } from '../observations.ts';
 import type { ServiceContent } from '../stack-content.ts';
 import { seemsValuable } from './services.ts';
@@ -20,8 +21,6 @@ export const settingsOf = ({ environment = {}, command = [] }: ServiceContent): 
 
 /** Only config servers of sharded clusters write here, but every MongoDB image has a volume for it. */
 export const ofConfigServers = '/data/configdb';
-
-export const isWithin = (path: string, folder: string): boolean => `${path}/`.startsWith(folder.replace(/\/?$/, '/'));
 
 /** The writable mounts in which a service's first container seems to keep data. */
 const dataMountsOf = (state: ServiceState | undefined) =>

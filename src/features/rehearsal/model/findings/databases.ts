@@ -1,8 +1,8 @@
+import { databaseFolder, isDatabaseServer, repositoryOf } from '../../../../lab/rules/workloads.ts';
 import { say } from '../../../../i18n/text.ts';
-import { repositoryOf } from '../supply/index.ts';
 import { at, atVariable, hasChanged, perService, runningContent } from './context.ts';
 import { guessAt } from './guessed-variables.ts';
-import { databaseFolder, dataMounts, isDatabaseServer } from './services.ts';
+import { dataMounts } from './services.ts';
 
 /* Findings about settings that a database's official image rejects or ignores, or that don't suit its data. */
 

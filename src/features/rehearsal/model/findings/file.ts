@@ -1,10 +1,10 @@
+import { isWithin, repositoryOf } from '../../../../lab/rules/workloads.ts';
 import { say } from '../../../../i18n/text.ts';
 import { isVariableName } from '../../../../twin/allow-list.ts';
 import { isImageName } from '../hiding/image-names.ts';
 import { shortList } from '../report/selection.ts';
-import { folder, isOwn, repositoryOf } from '../supply/index.ts';
+import { folder, isOwn } from '../supply/index.ts';
 import { at, atVariable, perService, runningContent, whenDeployed, written, type Draft } from './context.ts';
-import { isWithin } from './data-folders.ts';
 import { guessAt } from './guessed-variables.ts';
 import { isPinned } from './services.ts';
 

@@ -1,8 +1,9 @@
+import { repositoryOf } from '../../../../lab/rules/workloads.ts';
 import { catalogue } from '../../../../lab/rules/image-names.ts';
 import { say, type Text } from '../../../../i18n/text.ts';
 import type { Problem } from '../observations.ts';
 import type { ServiceContent } from '../stack-content.ts';
-import { folder, repositoryOf } from '../supply/index.ts';
+import { folder } from '../supply/index.ts';
 import { programSettings } from '../unchecked.ts';
 import { variablesAt, type VariableUse } from '../variables.ts';
 import { contentFor, hasChanged, type Context } from './context.ts';

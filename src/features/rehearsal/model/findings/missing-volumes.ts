@@ -1,19 +1,13 @@
+import { isDatabaseServer, isWithin } from '../../../../lab/rules/workloads.ts';
 import { say, type Text } from '../../../../i18n/text.ts';
 import { localVolumes } from '../stack-content.ts';
 import type { VariableUse } from '../variables.ts';
 import { adding, at, contentFor, endsTasks, joined, perService, runningContent, whenDeployed } from './context.ts';
 import type { Context, Draft, Rule } from './context.ts';
-import {
-  dataFoldersIn,
-  isWithin,
-  keepsDataElsewhere,
-  mountsInside,
-  ofConfigServers,
-  settingsOf,
-} from './data-folders.ts';
+import { dataFoldersIn, keepsDataElsewhere, mountsInside, ofConfigServers, settingsOf } from './data-folders.ts';
 import { aboutVariable, guessAt } from './guessed-variables.ts';
 import { isStandIn } from './guesses.ts';
-import { isCache, isDatabaseServer, keepsRecords, oneTaskPerNode, seemsValuable } from './services.ts';
+import { isCache, keepsRecords, oneTaskPerNode, seemsValuable } from './services.ts';
 
 /* Findings about data that has no named volume, and so goes away with its task. */
 

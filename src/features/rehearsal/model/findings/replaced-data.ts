@@ -1,12 +1,13 @@
+import { isDatabaseServer, isWithin } from '../../../../lab/rules/workloads.ts';
 import { say } from '../../../../i18n/text.ts';
 import type { ServiceState } from '../observations.ts';
 import { resolvedText, textsIn } from '../resolved.ts';
 import { isUnnamed } from '../stack-view.ts';
 import { at, contentFor, hasChanged, perService, whenDeployed, type Context, type Draft } from './context.ts';
-import { dataFoldersOf, isWithin, keepsDataElsewhere } from './data-folders.ts';
+import { dataFoldersOf, keepsDataElsewhere } from './data-folders.ts';
 import { guessAt, variableUsedIn, aboutVariable } from './guessed-variables.ts';
 import { guessAboutName } from './guesses.ts';
-import { isCache, isDatabase, isDatabaseServer, keepsRecords, seemsValuable } from './services.ts';
+import { isCache, isDatabase, keepsRecords, seemsValuable } from './services.ts';
 import { isPlain } from '../../../../lab/script/guards.ts';
 
 /* Findings about a change after which a service no longer has the data of the running version. */

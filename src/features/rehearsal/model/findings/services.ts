@@ -1,5 +1,13 @@
+import {
+  databaseFolder,
+  databaseName,
+  isDatabaseServer,
+  isStatic,
+  mayHoldData,
+  oneOffJobNames,
+  repositoryOf,
+} from '../../../../lab/rules/workloads.ts';
 import { localVolumes, type ServiceContent } from '../stack-content.ts';
-import { repositoryOf } from '../supply/index.ts';
 import { contentFor, type Context } from './context.ts';
 
 /* What kind of service something is, judging by its settings and its name. */
@@ -34,8 +42,6 @@ export function shareNetwork({ observed }: Context, ...services: [string, string
   return !a || !b || a.some(({ Target }) => b.some((each) => each.Target === Target));
 }
 
-const oneOffJobNames = /(^|[-_.])(init|setup|seed|migrat(e|ions?))([-_.]|$)/i;
-
 /** Whether a service seems to do one piece of work, such as a migration. Two tasks would do it twice. */
 export function runsOnce(context: Context, service: string): boolean {
   const { deploy, ports = [] } = contentFor(context, service);
@@ -54,25 +60,6 @@ type Mount = NonNullable<ServiceContent['volumes']>[number];
 
 const isWritable = ({ type, source = '', read_only: isReadOnly }: Mount): boolean =>
   type !== 'tmpfs' && type !== 'npipe' && !isReadOnly && !source.endsWith('.sock');
-
-/** Mounts that a program only reads, although few stack files mark them as read-only. */
-const settingsFile = /\.(conf|cnf|cfg|ini|toml|ya?ml|template|sh|pem|crt)$|^\/etc\/(localtime|timezone)$/;
-
-const staticFolder =
-  /(^|[-_./])(static(files)?|assets)([-_./]|$)|\/(public([-_]\w+)?|dist|nginx\/html|apache2\/htdocs)\/?$/i;
-const userFiles = /upload|media|storage|attachment/i;
-
-/** Whether a mount's path or name suggests files that come with a release, and not from its users. */
-function isStatic(source: string, target: string): boolean {
-  const names = `${source.split('/').at(-1) ?? ''}/${target}`;
-  return staticFolder.test(names) && !userFiles.test(names) && !databaseFolder.test(target);
-}
-
-/** Whether two tasks might get in each other's way there. In doubt they might, unlike in `seemsValuable`. */
-const mayHoldData = (source: string, target: string): boolean =>
-  !isStatic(source, target) &&
-  !settingsFile.test(target) &&
-  !/^\/var\/log(\/|$)|\/(logs?|node_modules)\/?$/.test(target);
 
 /** Whether a service may store data in a bind mount or a volume, with any driver. Sockets and pipes hold none. */
 export const writesToFolder = ({ volumes = [] }: ServiceContent): boolean =>
@@ -124,20 +111,6 @@ export function oneTaskPerNode({ deploy = {} }: ServiceContent): object | undefi
 export function stopFirst({ deploy = {} }: ServiceContent): object {
   const keys = (['update_config', 'rollback_config'] as const).filter((key) => deploy[key]?.order === 'start-first');
   return Object.fromEntries(keys.map((key) => [key, { order: 'stop-first' }]));
-}
-
-const products =
-  'postgres(ql)?|postgis|pgvector|timescaledb(-ha)?|mysql|mariadb|percona|mongo(db)?|couchdb|elasticsearch|opensearch|rabbitmq|(cp-)?kafka|etcd|influxdb|cassandra|clickhouse|neo4j|mssql/server|minio';
-
-const databaseImage = new RegExp(`(^|/)(${products})(-(server|galera|repmgr|(xtradb-)?cluster))?$`);
-const serverProgram = new RegExp(`^-|(^|/)((${products})(d|-server)?|influxd|server|docker-entrypoint\\.sh)$`);
-export const databaseFolder = /^\/(var\/lib\/(postgresql(\/data)?|mysql)|data\/db)\/?$/;
-const databaseName = new RegExp(String.raw`(^|[-_./ ])(db|database|galera|redis|valkey|${products})([-_:.\d ]|$)`, 'i');
-
-/** Whether a service runs a database's own image as a server, and not as a client. */
-export function isDatabaseServer({ image = '', entrypoint = [], command = [], deploy }: ServiceContent): boolean {
-  const [program = '-'] = [entrypoint, command].flat();
-  return databaseImage.test(repositoryOf(image)) && serverProgram.test(program) && !deploy?.mode?.endsWith('job');
 }
 
 /** Also true of a custom image or script that writes to a database's data folder. A service's name proves nothing. */

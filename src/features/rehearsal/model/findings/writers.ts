@@ -1,3 +1,4 @@
+import { isDatabaseServer } from '../../../../lab/rules/workloads.ts';
 import { say } from '../../../../i18n/text.ts';
 import { contentOfSpecs } from '../spec-content.ts';
 import { localVolumes, type ServiceContent } from '../stack-content.ts';
@@ -5,7 +6,7 @@ import { at, isRestarted, linesFor, perService, type Draft, type Rule } from './
 import { isUsualFolder } from './data-folders.ts';
 import { stoppingFirst } from './failures.ts';
 import { guessAt } from './guessed-variables.ts';
-import { dataMounts, hasHostPort, isCache, isDatabase, isDatabaseServer, isPerTask, isSingle } from './services.ts';
+import { dataMounts, hasHostPort, isCache, isDatabase, isPerTask, isSingle } from './services.ts';
 import { isStartFirst, pinsOf, volumeName } from './services.ts';
 
 /* Findings about several tasks that write to the same data. */

@@ -1,5 +1,6 @@
 import { mix } from '../../../../emulator/sim/index.ts';
 import { runCommand, type Lab } from '../../../../lab/index.ts';
+import { absolute, cleanPath } from '../../../../lab/rules/compose-project.ts';
 import type { Plain } from '../../../../lab/script/guards.ts';
 import { quoted } from '../../../../shell/shell-word.ts';
 import { entriesIn, textsIn } from '../resolved.ts';
@@ -18,24 +19,13 @@ export interface ClientFile {
   readonly keys: readonly string[];
 }
 
-/** A path without `.`, and with `..` only at the start of a relative one. */
-function normalized(path: string): string {
-  const root = path.startsWith('/') ? '/' : '';
-  const parts: string[] = [];
-  for (const part of path.split('/')) {
-    if (part === '..' && (root || (parts.at(-1) ?? '..') !== '..')) parts.pop();
-    else if (part !== '' && part !== '.') parts.push(part);
-  }
-  return root + parts.join('/');
-}
-
 function clientFile(kind: ClientFile['kind'], written: string, keys: readonly string[]): ClientFile {
-  const path = normalized(written.startsWith('/') ? written : `${folder}/${written}`);
+  const path = absolute(folder, written);
   return {
     kind,
     path,
     keys,
-    name: path.startsWith(`${folder}/`) ? path.slice(folder.length + 1) : normalized(written),
+    name: path.startsWith(`${folder}/`) ? path.slice(folder.length + 1) : cleanPath(written),
   };
 }
 

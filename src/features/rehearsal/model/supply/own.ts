@@ -1,3 +1,4 @@
+import { repositoryOf } from '../../../../lab/rules/workloads.ts';
 import { catalogue, isOneOff, isOpenRegistry } from '../../../../lab/rules/image-names.ts';
 import { leftOut } from '../../../../twin/index.ts';
 import { variablesIn } from '../env-file.ts';
@@ -138,13 +139,6 @@ const official = [...catalogue.keys()].filter((name) => !name.includes('/'));
 /** The registry in an image's name; undefined: Docker Hub. */
 const registryIn = (image: string): string | undefined =>
   /^(localhost|[\w-]+(?:\.[\w-]+)*(?::\d+|\.[\w-]+))\//.exec(image)?.[1];
-
-/** An image's name without tag and digest, and without the prefixes that Docker Hub implies. */
-export const repositoryOf = (image: string): string =>
-  image
-    .replace(/@.*$/, '')
-    .replace(/:[^:/]*$/, '')
-    .replace(/^((index\.)?docker\.io\/)?(library\/)?/, '');
 
 /** Placeholders for a registry, which the file's user has to replace. */
 const placeholder = /(^|\.)example\.|^your\b|^my-?registry\.|^registry\.(com|io)$|<|>/;

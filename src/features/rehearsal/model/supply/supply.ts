@@ -1,3 +1,4 @@
+import { repositoryOf } from '../../../../lab/rules/workloads.ts';
 import { runCommand, type Lab } from '../../../../lab/index.ts';
 import { quoted } from '../../../../shell/shell-word.ts';
 import { isImageName } from '../hiding/image-names.ts';
@@ -6,7 +7,7 @@ import type { ServiceContent, StackContent } from '../stack-content.ts';
 import type { Beside } from './beside.ts';
 import { filesOf, folder, makeFolder, write } from './files.ts';
 import { supplyLabels } from './nodes.ts';
-import { isOwn, repositoryOf } from './own.ts';
+import { isOwn } from './own.ts';
 
 /*
  * Supplies all that a stack file expects to exist: external networks, secrets and configs, labels of nodes, and mounted paths.

@@ -1,8 +1,8 @@
+import { repositoryOf } from '../../../../lab/rules/workloads.ts';
 import type { Deployment } from '../deploy.ts';
 import { isCache, isDatabase } from '../findings/services.ts';
 import type { RehearsalSetup } from '../setup.ts';
 import type { ServiceContent } from '../stack-content.ts';
-import { repositoryOf } from '../supply/index.ts';
 import type { Facts } from '../types.ts';
 
 /** An update that restarts nothing doesn't show what its new way of updating costs. */
