@@ -91,7 +91,13 @@ export const stops: Readonly<Record<string, Stop>> = {
 
   async rehearsal(visit) {
     await visit.open('rehearse/');
-    const watch = visit.page.getByRole('button', { name: rehearsalWords[visit.language].watch.open });
+    const w = rehearsalWords[visit.language];
+    const example = visit.page.getByRole('button', { name: w.project.start.example });
+    await expect(example).toBeVisible();
+    await visit.shoot('rehearsal-start');
+    await example.click();
+    await visit.page.locator('.choices button').first().click();
+    const watch = visit.page.getByRole('button', { name: w.watch.open });
     await expect(watch.first()).toBeEnabled({ timeout: 120_000 });
     await visit.shoot('rehearsal-report');
   },

@@ -8,6 +8,7 @@ import { denseMapWords } from '../../../src/ui/words/sections/dense-map.ts';
 import { secretWords } from '../../../src/ui/words/sections/secret.ts';
 import { sharingWords } from '../../../src/ui/words/sections/sharing.ts';
 import { playgroundWords } from '../../../src/features/playground/words/index.ts';
+import { rehearsalWords } from '../../../src/features/rehearsal/words/index.ts';
 import { violations } from '../../support/axe.ts';
 import { labTime, test } from '../fixtures.ts';
 import { HostTerminal } from '../host-terminal.ts';
@@ -150,18 +151,21 @@ test('a link shows its stack file, and deploys it when the visitor agrees', { ta
   await page.goto(emptyLab);
   await page.getByRole('button', { name: w.importButton }).click();
   await page.getByLabel(w.importField).fill(file);
-  await expect(page.getByRole('link', { name: w.rehearseIt })).toHaveAttribute('href', /rehearse\/$/);
-  await page.getByRole('button', { name: w.deployIt }).click();
-  const link = await page.getByRole('textbox', { name: w.link, exact: true }).inputValue();
-  await expect(page.getByRole('textbox', { name: w.markdown })).toHaveValue(`[${w.linkText}](${link})`);
+  await page.getByRole('link', { name: w.rehearseIt }).click();
+  const { export: saving, link: linking } = rehearsalWords.en;
+  await page.getByRole('button', { name: saving.button }).click({ timeout: 120_000 });
+  await page.getByRole('button', { name: saving.link.title }).click();
+  const link = await page.getByRole('textbox', { name: linking.link, exact: true }).inputValue();
+  await expect(page.getByRole('textbox', { name: linking.markdown })).toHaveValue(`[${linking.text}](${link})`);
   expect(await violations(page, { within: 'dialog' })).toEqual([]);
 
   await page.goto(link);
   await expect(page.getByRole('figure')).toContainText('image: nginx:1.25');
   await page.getByRole('button', { name: w.deploy }).click();
-  await expect.poll(() => new HostTerminal(page, 'swarm-manager').text()).toContain('Creating service app_web');
+  await expect.poll(() => new HostTerminal(page, 'swarm-manager').text()).toContain('Creating service stack_web');
+  await expect(page.getByText(fill(w.hostsTitle, { engine: 29 }))).toBeVisible();
   await page.getByRole('button', { name: w.save }).click();
-  await expect(page).toHaveURL(/\?lab=app$/);
+  await expect(page).toHaveURL(/\?lab=stack$/);
 });
 
 test('a swarm’s description becomes a copy of it, on a phone too', { tag: '@full' }, async ({ page }) => {

@@ -1,7 +1,9 @@
-import { readFile } from 'node:fs/promises';
+import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { expect } from '@playwright/test';
+import { strFromU8, unzipSync } from 'fflate';
 import type { TrialResult } from '../../../src/features/rehearsal/model/index.ts';
 import type { Answer, Task } from '../../../src/features/rehearsal/model/worker.ts';
+import { fill } from '../../../src/ui/words/index.ts';
 import { commonWords } from '../../../src/ui/words/sections/common.ts';
 import { sharingWords } from '../../../src/ui/words/sections/sharing.ts';
 import { rehearsalWords } from '../../../src/features/rehearsal/words/index.ts';
@@ -67,14 +69,47 @@ test('a draft from the former form is rehearsed, watched, exported and fixed', a
 
   await editor.press('Control+End');
   await page.keyboard.type('# mine');
-  await page.reload();
-  await expect(editor).toContainText('# mine');
   await expect(page.getByText(w.outdated.file)).toBeVisible();
   await expect(watch).toBeDisabled();
+  await page.reload();
+  await expect(editor).toContainText('# mine');
+  await expect(editor).toContainText('TOKEN: password-left-out');
+  expect(await page.evaluate(() => JSON.stringify(sessionStorage))).not.toContain('hunter2');
+});
+
+test('a Compose folder is converted, fixed, opened in a lab and downloaded', async ({ page }, info) => {
+  const folder = info.outputPath('shop');
+  await mkdir(folder, { recursive: true });
+  await writeFile(
+    `${folder}/compose.yaml`,
+    'services:\n  web:\n    build: .\n    ports: ["80:80"]\n    env_file: .env\n',
+  );
+  await page.goto('/en/rehearse/');
+  await page.locator('.start [webkitdirectory]').setInputFiles(folder);
+  await page.getByRole('button', { name: fill(w.project.addFile, { name: '.env' }) }).click();
+  await page.getByRole('textbox', { name: '.env' }).fill('export TOKEN="hunter2"');
+  await page.keyboard.press('Control+Enter');
+  await page.getByLabel(w.project.registry).fill('ghcr.io/team');
+  expect(await violations(page)).toEqual([]);
+  await page.keyboard.press('Enter');
+  await page.getByRole('button', { name: w.fix.add }).click(whileRehearsing);
+  await expect(page.getByText(/In the next release, none of \d+ requests failed/)).toBeVisible(whileRehearsing);
+  await page.getByRole('heading', { name: w.project.guide.title }).click();
+  await expect(page.locator('.deploy-guide')).toContainText('docker login ghcr.io');
+
+  const download = page.waitForEvent('download');
+  await page.getByRole('button', { name: w.project.download }).click();
+  const files = unzipSync(await readFile(await (await download).path()));
+  expect(strFromU8(files['swarm/stack.yml']!)).toContain('healthcheck:');
+  expect(strFromU8(files['swarm/variables.sh']!)).toContain("TOKEN='hunter2'");
+
+  await page.getByRole('button', { name: w.lab.open }).click();
+  await expect.poll(() => new HostTerminal(page, 'swarm-manager').text()).toMatch(/shop_web +replicated +1\/1/);
+  expect(await page.evaluate(() => indexedDB.databases())).toEqual([]);
+  expect(await page.evaluate(() => JSON.stringify(sessionStorage))).not.toContain('hunter2');
 });
 
 test('the trials of a large stack run in workers of their own', { tag: '@full' }, async ({ page }) => {
-  // The rehearsal's own page would spend most of this test on its example.
   await page.goto('/en/glossary/');
   const starting = page.waitForEvent('worker');
   const handle = await page.evaluateHandle(() => new Worker('/embed/v1/tools.js'));
@@ -115,11 +150,9 @@ test('the trials of a large stack run in workers of their own', { tag: '@full' }
 test('on a phone, a refused file gets one error, which leads to its line', async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 800 });
   await page.goto('/en/rehearse/');
-  await page.getByRole('button', { name: w.panes.input, exact: true }).click();
+  await page.getByRole('button', { name: w.project.start.pasteStack }).click();
   const editor = page.getByRole('textbox', { name: w.tabs.stack });
   await editor.fill('services:\n  web:\n    image: nginx\n    restarts: always\n');
-  await page.locator('.actions').getByRole('button', { name: w.again }).click({ trial: true });
-  await page.keyboard.press('Control+Enter');
   await expect(page.getByText(/Additional property restarts is not allowed/)).toHaveCount(1, whileRehearsing);
   await expect(page.getByRole('heading', { name: w.changes.title })).toBeHidden();
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(360);

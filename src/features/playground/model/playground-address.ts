@@ -122,9 +122,9 @@ async function readLink(
 ): Promise<{ lab: PlaygroundLab; preview: LinkContent }> {
   const stack = await stackIn(hash);
   if (stack) {
-    // The link names no engine, and has to keep its result.
-    const start = inCourse(stackLab(stack), course, 28);
-    const key = `stack ${stack.name} ${hash.split('&')[0]!.slice(-16)}`;
+    // A link that names no engine has to keep its result.
+    const start = inCourse(stackLab(stack), course, stack.engine ?? 28);
+    const key = `stack ${stack.name} ${hash.split('&')[0]!.slice(-16)}${stack.engine === 29 ? ' 29' : ''}`;
     return { lab: { key, header: start.header, start, title: stack.name, stack: stack.name }, preview: { stack } };
   }
   const shared = await fromText(hash.slice(1));

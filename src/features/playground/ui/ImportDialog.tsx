@@ -20,13 +20,12 @@ interface Props {
   initialText: string;
   rehearsalPage: string | undefined;
   onStart: (name: string, start: SavedLab) => void;
-  onStackFile: (text: string) => void;
   onClose: () => void;
 }
 
 /** Makes a lab from the user's own swarm. The file's text stays in this component: only the lab's header is stored. */
 export default function ImportDialog(props: Props): JSX.Element {
-  const { locale, t, initialText, rehearsalPage, onStart, onStackFile, onClose } = props;
+  const { locale, t, initialText, rehearsalPage, onStart, onClose } = props;
   const w = playgroundWords[locale];
   const [keepConfigs, setKeepConfigs] = useState(false);
   const [text, setText] = useState(initialText);
@@ -55,9 +54,6 @@ export default function ImportDialog(props: Props): JSX.Element {
             <div class="row">
               <p class="grow">{w.isStackFile}</p>
               <RehearseLink page={rehearsalPage} file={text} label={w.rehearseIt} />
-              <button type="button" class="btn s" onClick={() => onStackFile(text)}>
-                {w.deployIt}
-              </button>
             </div>
           ) : (
             fault && <p class="mistake">{importErrorWords[locale][fault]}</p>

@@ -11,6 +11,7 @@ import type { AddressProblem, PlaygroundLab } from '../model/playground-address.
 import { fill, type Locale } from '../../../ui/words/index.ts';
 import { sharingWords } from '../../../ui/words/sections/sharing.ts';
 import { playgroundWords } from '../words/index.ts';
+import { handOverStack } from '../../../ui/storage/handed-over-stack.ts';
 import { useLab } from '../../../ui/lab/context.tsx';
 import { lazy } from '../../../ui/controls/lazy.tsx';
 import { AboutLab } from './AboutLab.tsx';
@@ -26,7 +27,6 @@ import { importErrorWords } from '../../../ui/words/sections/import-error.ts';
 
 const ImportDialog = lazy(() => import('./ImportDialog.tsx'));
 const ImportedSwarm = lazy(() => import('./ImportedSwarm.tsx'));
-const StackDialog = lazy(() => import('./StackDialog.tsx'));
 
 interface Props {
   current: PlaygroundLab;
@@ -43,20 +43,23 @@ export function SidePanel({ current, app, problem, courseLab, offersImport, rehe
   const w = playgroundWords[locale];
   const [labs] = useState(() => new NamedLabs(store));
   const [error, setError] = useState(problem ? problemInWords(problem, locale) : '');
-  /** The open dialog, and the text that it starts with. */
-  const [dialog, setDialog] = useState<{ kind: 'swarm' | 'stack'; text: string } | undefined>(() =>
-    asksForImport() ? { kind: 'swarm', text: '' } : undefined,
-  );
+  /** The text with which the dialog that imports a swarm starts, while it's open. */
+  const [imported, setImported] = useState(() => (asksForImport() ? '' : undefined));
   const title = labTitle(current, locale);
-  const onClose = (): void => setDialog(undefined);
+  const onClose = (): void => setImported(undefined);
   const onStart = (name: string, start: SavedLab, engine?: EngineChoice): void =>
     void openNewLab(labs, name, inCourse(start, courseLab, engine)).catch(() => {
       onClose();
       setError(w.cannotStore);
     });
-  const openFile = (text: string): void => {
+  const openFile = (text: string, fileName?: string): void => {
     const kind = fileKind(text);
-    if (kind !== 'lab') return setDialog({ kind, text });
+    if (kind === 'swarm') return setImported(text);
+    if (kind === 'stack') {
+      if (rehearsalPage === undefined) return setError(w.useEditor);
+      handOverStack({ fileName, stack: text });
+      return location.assign(rehearsalPage);
+    }
     // The file of a shared lab contains its link.
     const fragment = text.replace(/^[^#]*#/, '').replaceAll(/\s+/g, '');
     if (/^(\d[\w-]+|stack=.*)$/.test(fragment)) openShared(fragment);
@@ -90,28 +93,23 @@ export function SidePanel({ current, app, problem, courseLab, offersImport, rehe
       </div>
       <footer class="foot">
         {offersImport && (
-          <button type="button" class="btn s" onClick={() => setDialog({ kind: 'swarm', text: '' })}>
+          <button type="button" class="btn s" onClick={() => setImported('')}>
             {w.importButton}
           </button>
         )}
-        <button type="button" class="btn s" onClick={() => setDialog({ kind: 'stack', text: '' })}>
-          {w.stackButton}
-        </button>
+        {rehearsalPage !== undefined && (
+          <a class="btn s" href={rehearsalPage}>
+            {w.stackButton}
+          </a>
+        )}
         <OpenFile
           label={w.openFile}
           onText={openFile}
           onUnreadable={() => setError(importErrorWords[locale].encoding)}
         />
       </footer>
-      {dialog?.kind === 'swarm' && (
-        <ImportDialog
-          {...{ locale, t, rehearsalPage, onStart, onClose }}
-          initialText={dialog.text}
-          onStackFile={(text) => setDialog({ kind: 'stack', text })}
-        />
-      )}
-      {dialog?.kind === 'stack' && (
-        <StackDialog {...{ locale, t, rehearsalPage, onStart, onClose }} initialText={dialog.text} />
+      {imported !== undefined && (
+        <ImportDialog {...{ locale, t, rehearsalPage, onStart, onClose }} initialText={imported} />
       )}
     </main>
   );

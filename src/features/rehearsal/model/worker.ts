@@ -1,19 +1,23 @@
 import { TwinError, type TwinFault } from '../../../twin/index.ts';
 import { LimitError } from './limits.ts';
+import { convertProject, type ConvertAnswer, type ConvertTask } from './project/convert-project.ts';
+import { besideIn, type GivenFiles, type ReadBlob } from './project/given-files.ts';
 import { runRehearsal } from './rehearse.ts';
 import { besideOf } from './supply/index.ts';
 import { runTrial, type Trial } from './trials/trial.ts';
 import { webThreads } from './trials/web-threads.ts';
 import type { Progress, Rehearsal, RehearsalInput, ServiceChange, StackFile, Text } from './types.ts';
 
-/* A worker that rehearses stack files, for pages. It gets one task and ends with its answer. Further copies of it run
- * the trials of large swarms. */
+/* A worker that converts a project or rehearses stack files, for pages. It gets one task and ends with its answer.
+ * Further copies of it run the trials of large swarms. */
 
 /** What a page asks for. */
 export interface Task extends Omit<RehearsalInput, 'stack' | 'before' | 'showValues' | `on${Capitalize<string>}`> {
   readonly files: readonly StackFile[];
   /** The other files in the stack file's folder, by their paths from there: `.env`, `conf/site.conf`, `../shared.env`. */
   readonly beside?: Readonly<Record<string, string>>;
+  /** More of them, which are only read when needed. */
+  readonly opened?: GivenFiles['opened'];
   readonly before?: readonly StackFile[];
   /** The same for the running version. What it lacks is taken from `beside`. */
   readonly beforeBeside?: Readonly<Record<string, string>>;
@@ -33,13 +37,19 @@ export type Answer =
   | { readonly limit: Text }
   | Reports;
 
-const answer = (message: Answer): void => postMessage(message);
+/** Workers have it, but pages don't. */
+declare const FileReaderSync: new () => { readAsArrayBuffer(blob: Blob): ArrayBuffer };
 
-addEventListener('message', ({ data }: MessageEvent<Task | { readonly run: Trial }>) => {
+const readBlob: ReadBlob = (blob) => new Uint8Array(new FileReaderSync().readAsArrayBuffer(blob));
+
+const answer = (message: Answer | ConvertAnswer): void => postMessage(message);
+
+addEventListener('message', ({ data }: MessageEvent<Task | ConvertTask | { readonly run: Trial }>) => {
   if ('run' in data) return void runTrial(data.run).then((result) => postMessage(result), reportError);
-  const { files, beside = {}, before, beforeBeside = {}, ...input } = data;
+  if ('project' in data) return answer(convertProject(data, readBlob).answer);
+  const { files, beside = {}, opened, before, beforeBeside = {}, ...input } = data;
   const stacks = {
-    stack: { files, beside: besideOf(beside) },
+    stack: { files, beside: besideIn({ texts: beside, opened }, readBlob) },
     ...(before && { before: { files: before, beside: besideOf(beforeBeside) } }),
   };
   const onChanges = (changes: readonly ServiceChange[]): void => answer({ changes });

@@ -4,10 +4,10 @@ import { LabStore } from '../../../client/storage/lab-store.ts';
 import { MemoryBackend } from '../../../client/storage/memory.ts';
 import { browserName } from '../../../lab/traffic/browser-name.ts';
 import type { RequestView } from '../../../lab/index.ts';
-import type { Finding } from '../model/index.ts';
+import type { Finding, Rehearsal } from '../model/index.ts';
 import type { Reports } from '../model/worker.ts';
 import { splitHeadline } from './state/findings.ts';
-import { isAboutPorts, replayOf, type Replay } from './state/replay.ts';
+import { deployedLab, isAboutPorts, replayOf, type Replay } from './state/replay.ts';
 import type { LabPage } from '../../../ui/lab/lab-page.ts';
 import { fill, type Messages } from '../../../ui/words/index.ts';
 import { Icon } from '../../../ui/controls/icons.tsx';
@@ -23,7 +23,8 @@ import { useRehearsal } from './context.ts';
 import { LabPanes } from '../../../ui/lab/LabPanes.tsx';
 
 interface Props extends Reports {
-  finding: Finding;
+  /** Without one, it's the lab of the deployment. */
+  finding: Finding | undefined;
   t: Messages;
   onClose: () => void;
 }
@@ -44,14 +45,15 @@ function open(page: LabPage, element: Element): () => void {
 /** A finding, above the lab of its trial. The lab is only kept in memory. */
 export default function FindingLab({ rehearsal, hidden, finding, t, onClose }: Props): JSX.Element {
   const { locale, w } = useRehearsal();
-  const [replay] = useState(() => replayOf(rehearsal, finding)!);
+  const replayIn = (report: Rehearsal): Replay => (finding ? replayOf(report, finding)! : deployedLab(report));
+  const [replay] = useState(() => replayIn(rehearsal));
   const [publicCopy] = useState(() => {
-    const { lab: copy, pauseAt: until } = replayOf(hidden, finding)!;
+    const { lab: copy, pauseAt: until } = replayIn(hidden);
     const script = { header: copy.header, lines: copy.lines.filter(({ at }) => at <= until) };
     return { script, until, about: w.watch.shared };
   });
   const [page] = useState(() => {
-    const { lab: start, pauseAt: startAt } = replay;
+    const [start, startAt] = [replay.lab, finding && replay.pauseAt];
     const store = new LabStore(new MemoryBackend());
     return createSitePage({ locale, name: 'rehearsal', header: start.header, start, startAt, store });
   });
@@ -62,12 +64,14 @@ export default function FindingLab({ rehearsal, hidden, finding, t, onClose }: P
     return open(page, lab.current!);
   }, [page]);
   useEffect(() => {
-    if (isAboutPorts(finding)) page.diagrams.choose('networks');
+    if (finding && isAboutPorts(finding)) page.diagrams.choose('networks');
   }, [page, finding]);
-  const { headline, rest } = splitHeadline(finding.what[locale]);
+  const { headline, rest } = finding
+    ? splitHeadline(finding.what[locale])
+    : { headline: fill(w.lab.title, { name: rehearsal.name }), rest: w.lab.about };
   return (
     <LabContext.Provider value={page}>
-      <div class="watched-finding" data-severity={finding.severity}>
+      <div class="watched-finding" data-severity={finding?.severity}>
         <button type="button" class="btn" onClick={onClose}>
           <Icon name="back" />
           {w.watch.back}
@@ -77,10 +81,10 @@ export default function FindingLab({ rehearsal, hidden, finding, t, onClose }: P
             {headline}
           </h2>
           <p>
-            {rest} <span class="hide-s">{w.watch.hint}</span>
+            {rest} {finding && <span class="hide-s">{w.watch.hint}</span>}
           </p>
         </div>
-        <FailedRequests page={page} replay={replay} />
+        {finding && <FailedRequests page={page} replay={replay} />}
       </div>
       <section class="lab" aria-label={t.lab} ref={lab}>
         <LabPanes t={t} height={{ property: '--watch-h', min: 120, initial: 300 }}>

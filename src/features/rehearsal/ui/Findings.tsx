@@ -1,14 +1,13 @@
-import { useEffect, useRef } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import type { Finding, Rehearsal } from '../model/index.ts';
 import { changedLines, forPage, groupsOf, splitHeadline, type ListedFinding } from './state/findings.ts';
 import { notesOf } from '../model/report/notes.ts';
 import { canWatch } from './state/replay.ts';
-import { pageAddress } from '../../../ui/layout/site-root.ts';
-import { fill, lookUp } from '../../../ui/words/index.ts';
+import { fill } from '../../../ui/words/index.ts';
 import { Icon } from '../../../ui/controls/icons.tsx';
 import { useRehearsal } from './context.ts';
-import { LineLink, Pin, Snippet } from './parts.tsx';
+import { LessonLink, LineLink, Pin, Snippet } from './parts.tsx';
 
 /** The most important errors and warnings that this deployment causes, and the report's notes. */
 export function Caused({ rehearsal }: { rehearsal: Rehearsal }): JSX.Element {
@@ -60,14 +59,12 @@ export function FindingList(props: { rehearsal: Rehearsal; entries: readonly Lis
 
 /** One cause. If it affects several services, the item shows the selected one and links to the others. */
 function Item({ rehearsal, similar }: { rehearsal: Rehearsal; similar: readonly ListedFinding[] }): JSX.Element {
-  const { session, locale, w, titles, watch } = useRehearsal();
+  const { session, locale, w, watch } = useRehearsal();
   const listed = similar.find((each) => each.index === session.selected.value) ?? similar[0]!;
   const others = similar.filter((each) => each !== listed);
   const { finding, index } = listed;
   const { what, place, lesson, fix, accepted } = finding;
   const { headline, rest } = splitHeadline(what[locale]);
-  const [lessonId = '', step] = lesson?.split('#') ?? [];
-  const title = lookUp(titles, lessonId);
   const isSelected = session.selected.value === index;
   const isOutdated = session.outdated.value !== undefined;
   const heading = useRef<HTMLButtonElement>(null);
@@ -94,10 +91,7 @@ function Item({ rehearsal, similar }: { rehearsal: Rehearsal; similar: readonly 
         </h4>
         <p>
           {rest} {place && <LineLink line={place.line} />}
-          {place && title !== undefined && ' · '}
-          {title !== undefined && (
-            <a href={pageAddress(`${lessonId}/${step === undefined ? '' : `#${step}`}`)}>{fill(w.lesson, { title })}</a>
-          )}
+          <LessonLink lesson={lesson} isAfterText={place !== undefined} />
         </p>
         {others.length > 0 && (
           <p class="also">
@@ -149,9 +143,10 @@ function Item({ rehearsal, similar }: { rehearsal: Rehearsal; similar: readonly 
 }
 
 /** The rehearsed fix as a diff. Without one, the lines that the visitor has to complete. Then any commands to run. */
-function Remedy({ fix, suggestion }: Finding): JSX.Element | null {
+function Remedy({ kind, fix, suggestion }: Finding): JSX.Element | null {
   const { locale, w } = useRehearsal();
   const { lines, commands = [] } = suggestion ?? {};
+  const isAboutRelease = kind === 'gap' || kind === 'too-early';
   if (!fix && !suggestion) return null;
   return (
     <div class="remedy">
@@ -167,9 +162,12 @@ function Remedy({ fix, suggestion }: Finding): JSX.Element | null {
           </p>
         </div>
       )}
-      {!fix && lines !== undefined && (
+      {!fix && lines !== undefined && isAboutRelease && <SuggestedLines key={lines} suggested={lines} />}
+      {!fix && lines !== undefined && !isAboutRelease && (
         <>
-          <p>{lines.includes('test: COMMAND') ? w.fix.needsCommand : w.fix.manual}</p>
+          <p>
+            {lines.includes('test: COMMAND') && w.fix.needsCommand} {w.fix.manual}
+          </p>
           <Snippet text={lines} />
         </>
       )}
@@ -178,5 +176,43 @@ function Remedy({ fix, suggestion }: Finding): JSX.Element | null {
         <Snippet key={command} text={command} />
       ))}
     </div>
+  );
+}
+
+/** Lines with a health check. Only the owner knows whether the image has its command, so they can be edited first. */
+function SuggestedLines({ suggested }: { suggested: string }): JSX.Element {
+  const { session, w } = useRehearsal();
+  const [lines, setLines] = useState(suggested.trimEnd());
+  const [hasFailed, setFailed] = useState(false);
+  const add = async (): Promise<void> => {
+    const { withLines } = await import('../model/project/add-lines.ts');
+    const { fileName: name, stack } = session.draft.value;
+    const text = withLines(stack, lines);
+    setFailed(text === undefined);
+    if (text !== undefined) session.applyFix({ files: [{ name, text }] });
+  };
+  return (
+    <>
+      <label>
+        <span>{suggested.includes('test: COMMAND') ? w.fix.needsCommand : w.fix.review}</span>
+        <textarea
+          class="mono"
+          rows={lines.split('\n').length}
+          wrap="off"
+          spellcheck={false}
+          value={lines}
+          onInput={({ currentTarget }) => setLines(currentTarget.value)}
+        />
+      </label>
+      {hasFailed && <p role="alert">{w.fix.notMerged}</p>}
+      <button
+        type="button"
+        class="btn s primary"
+        disabled={lines.includes('test: COMMAND') || session.outdated.value !== undefined}
+        onClick={() => void add()}
+      >
+        {w.fix.add}
+      </button>
+    </>
   );
 }

@@ -1,129 +1,95 @@
-import { useRef, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
-import { EncodingError } from '../../../text/text-file.ts';
-import { variablesIn } from '../model/env-file.ts';
-import { assumedName, emptyDraft, missingInput, normalized, usedVariables } from './state/draft.ts';
-import { examples, type ExampleName } from './state/examples.ts';
-import type { InputTab, RehearsalSession } from './state/session.ts';
-import { textIn } from '../../../ui/controls/read-text-file.ts';
-import { fill } from '../../../ui/words/index.ts';
+import {
+  emptyDraft,
+  finishedConversion,
+  isBlank,
+  missingInput,
+  needsConversion,
+  usedVariables,
+  type Draft,
+} from './state/draft.ts';
+import { exampleDrafts } from './state/example-drafts.ts';
+import { asStack, seemsCompose, stackAsProject } from './state/kinds.ts';
+import { textAt } from './state/open-files.ts';
+import type { InputTab } from './state/session.ts';
 import { commonWords } from '../../../ui/words/sections/common.ts';
-import { Icon } from '../../../ui/controls/icons.tsx';
 import { Tabs } from '../../../ui/controls/Tabs.tsx';
 import { lazy } from '../../../ui/controls/lazy.tsx';
 import { useRehearsal } from './context.ts';
+import { FilesTab } from './FilesTab.tsx';
 import { MenuButton } from './MenuButton.tsx';
+import { OpenButton, OpeningStatus } from './OpenButton.tsx';
 import { SwarmTab } from './SwarmTab.tsx';
 import { VariablesTab } from './VariablesTab.tsx';
 
 const StackEditor = lazy(() => import('./StackEditor.tsx'));
 
-const tabs = ['stack', 'before', 'swarm', 'variables'] as const;
-const sizes = [1, 2, 3, 5, 7];
-/** In bytes. A larger stack file is a mistake, and would make the page slow. */
-const largestFile = 1_000_000;
-
-/** Puts an opened file into the tab that's in front. */
-function take(session: RehearsalSession, tab: InputTab, text: string, fileName: string): void {
-  if (tab === 'variables')
-    return session.load({ variables: { ...session.draft.value.variables, ...variablesIn(text) } });
-  if (tab === 'swarm') return session.load({ swarm: text, target: 'imported' });
-  if (tab === 'before') return session.load({ before: normalized(text) });
-  session.load({ stack: normalized(text), fileName });
+function tabsOf({ compose }: Draft): readonly InputTab[] {
+  if (!compose) return ['stack', 'files', 'before', 'swarm', 'variables'];
+  return compose.base === '' ? ['files', 'swarm', 'variables'] : ['files', 'stack', 'swarm', 'variables'];
 }
 
 /** The left pane: what to deploy, and where. */
 export function InputPane({ isKept }: { isKept: boolean }): JSX.Element {
-  const { session, locale, w } = useRehearsal();
+  const { session, locale, w, opening } = useRehearsal();
   const t = commonWords[locale];
-  const [problem, setProblem] = useState('');
-  const picker = useRef<HTMLInputElement>(null);
   const draft = session.draft.value;
-  const tab = session.tab.value;
-  const open = async (file: File | undefined): Promise<void> => {
-    if (!file) return;
-    setProblem('');
-    const { name, size } = file;
-    if (size > (tab === 'swarm' ? 128 : 1) * largestFile) return setProblem(fill(w.files.tooLarge, { name }));
-    try {
-      take(session, tab, await textIn(file), name);
-    } catch (error) {
-      setProblem(fill(error instanceof EncodingError ? w.files.notText : w.files.unreadable, { name }));
-    }
-  };
-  const load = (example?: ExampleName): void => {
-    setProblem('');
-    session.tab.value = 'stack';
-    session.load({ ...emptyDraft, ...(example && examples[example]) });
+  const tabs = tabsOf(draft);
+  const tab = tabs.includes(session.tab.value) ? session.tab.value : tabs[0]!;
+  const load = (next: Draft): void => {
+    opening.status.value = undefined;
+    session.tab.value = next.compose ? 'files' : 'stack';
+    session.load(next);
   };
   const variables = usedVariables(draft).length;
-  const notes = { stack: draft.fileName, before: '', swarm: '', variables: variables > 0 ? String(variables) : '' };
+  const labels = { ...w.tabs, stack: draft.fileName, files: draft.compose ? w.project.tab : w.tabs.files };
   return (
     <section class="input-pane" aria-label={w.panes.input}>
-      <Settings />
       <div class="tabs">
         <Tabs
           label={w.tabs.label}
-          tabs={tabs.map((id) => ({ id, label: w.tabs[id], note: notes[id] }))}
+          menuLabel={w.tabs.label}
+          tabs={tabs.map((id) => ({
+            id,
+            label: labels[id],
+            note: id === 'variables' && variables > 0 ? String(variables) : '',
+          }))}
           selected={tab}
           panel="input-tab"
           onSelect={(id) => (session.tab.value = id as InputTab)}
         />
       </div>
-      <div
-        id="input-tab"
-        role="tabpanel"
-        aria-label={w.tabs[tab]}
-        onDragOver={(event) => event.dataTransfer?.types.includes('Files') && event.preventDefault()}
-        // The editor would insert the file at the cursor.
-        onDropCapture={(event) => {
-          const file = event.dataTransfer?.files[0];
-          if (!file) return;
-          event.preventDefault();
-          event.stopPropagation();
-          void open(file);
-        }}
-      >
+      <div id="input-tab" role="tabpanel" aria-label={labels[tab]}>
         {(['stack', 'before'] as const).map((file) => (
           <div key={file} hidden={tab !== file}>
             <StackEditor file={file} t={t} />
           </div>
         ))}
+        {tab === 'files' && <FilesTab />}
         {tab === 'swarm' && <SwarmTab />}
         {tab === 'variables' && <VariablesTab />}
       </div>
-      {tab === 'stack' && <Legend />}
+      {tab === 'stack' && session.report.value && <Legend />}
       {tab === 'before' && <p class="hint">{w.beforeHints[draft.target]}</p>}
+      {tab === (draft.compose ? 'files' : 'stack') && <OtherKind />}
       <div role="status">
-        {problem !== '' && <p class="hint bad">{problem}</p>}
+        {session.pane.value === 'input' && <OpeningStatus class="hint only-alone" />}
         {!isKept && <p class="hint bad">{w.notKept}</p>}
         <Replaced />
       </div>
       <div class="actions">
-        <button type="button" class="btn quiet s" title={w.files.hints[tab]} onClick={() => picker.current!.click()}>
-          <Icon name="folder" size={14} />
-          {w.files.open}
-        </button>
-        <input
-          type="file"
-          hidden
-          ref={picker}
-          onChange={({ currentTarget }) => {
-            void open(currentTarget.files?.[0]);
-            // Otherwise, choosing the same file again would do nothing.
-            currentTarget.value = '';
-          }}
-        />
+        <OpenButton kind="folder" class="btn quiet s" label={w.files.folder} title={w.project.start.folder} />
+        <OpenButton kind="files" class="btn quiet s" label={w.files.open} title={w.files.hints[tab]} />
         <MenuButton
           id="examples-menu"
           class="btn quiet s"
           label={w.examplesButton}
-          items={(Object.keys(examples) as ExampleName[]).map((id) => ({
+          items={(['compose', 'update', 'volume'] as const).map((id) => ({
             ...w.examples[id],
-            onSelect: () => load(id),
+            onSelect: () => load(exampleDrafts[id]),
           }))}
         />
-        <button type="button" class="btn quiet s" onClick={() => load()}>
+        <button type="button" class="btn quiet s" onClick={() => load(emptyDraft)}>
           {w.startOver}
         </button>
         <span class="grow" />
@@ -133,10 +99,40 @@ export function InputPane({ isKept }: { isKept: boolean }): JSX.Element {
   );
 }
 
+/** Corrects the page if it has taken a stack file for a Compose project, or the other way round. */
+function OtherKind(): JSX.Element | null {
+  const { session, w } = useRehearsal();
+  const draft = session.draft.value;
+  const offer = (text: string, label: string, make: () => Draft | Promise<Draft>): JSX.Element => (
+    <p class="hint">
+      <span class="grow">{text}</span>
+      <button
+        type="button"
+        class="line-link"
+        onClick={() => void Promise.resolve(make()).then((next) => session.load(next))}
+      >
+        {label}
+      </button>
+    </p>
+  );
+  if (!draft.compose) {
+    if (isBlank(draft.stack) || !isBlank(draft.before)) return null;
+    const text = seemsCompose(draft.stack) ? w.project.seemsCompose : w.project.isCompose;
+    return offer(text, w.project.convertIt, () => stackAsProject(draft));
+  }
+  const [file, ...others] = draft.conversion?.survey.composeFiles ?? [];
+  // A stack file's paths are relative to its own folder.
+  if (file === undefined || others.length > 0 || file.includes('/')) return null;
+  const rehearse = async (): Promise<Draft> => asStack(draft, file, await textAt(draft, file));
+  return offer(w.project.isStack, w.project.rehearseIt, rehearse);
+}
+
 function RehearseButton(): JSX.Element {
   const { session, w } = useRehearsal();
+  const draft = session.draft.value;
   const hasRun = session.report.value !== undefined || session.attempt.value !== undefined;
-  const isDue = !missingInput(session.draft.value) && (!hasRun || session.outdated.value !== undefined);
+  const isDue = !missingInput(draft) && ((!hasRun && !draft.conversion) || session.outdated.value !== undefined);
+  const converts = draft.compose && (needsConversion(draft) || !finishedConversion(draft));
   return (
     <button
       type="button"
@@ -145,68 +141,8 @@ function RehearseButton(): JSX.Element {
       aria-keyshortcuts="Control+Enter Meta+Enter"
       onClick={() => session.rehearse()}
     >
-      {hasRun ? w.again : w.start}
+      {converts ? w.project.convert : hasRun ? w.again : w.start}
     </button>
-  );
-}
-
-function Settings(): JSX.Element {
-  const { session, w } = useRehearsal();
-  const { target, nodes, name, fileName, prune } = session.draft.value;
-  return (
-    <div class="settings">
-      <div class="row">
-        <span id="target-label">{w.target}</span>
-        <div class="seg" role="group" aria-labelledby="target-label">
-          {(['empty', 'imported'] as const).map((each) => (
-            <button
-              type="button"
-              key={each}
-              aria-pressed={target === each}
-              onClick={() => {
-                session.edit({ target: each });
-                if (each === 'imported') session.tab.value = 'swarm';
-                else if (session.tab.value === 'swarm') session.tab.value = 'stack';
-              }}
-            >
-              {w.targets[each]}
-            </button>
-          ))}
-        </div>
-        {target === 'empty' && (
-          <select
-            aria-label={w.size}
-            value={nodes ?? ''}
-            onChange={({ currentTarget }) => session.edit({ nodes: Number(currentTarget.value) || undefined })}
-          >
-            <option value="">{fill(w.assumed, { value: fill(w.nodes, { n: 3 }) })}</option>
-            {sizes.map((n) => (
-              <option key={n} value={n}>
-                {fill(w.nodes, { n })}
-              </option>
-            ))}
-          </select>
-        )}
-      </div>
-      <div class="row">
-        <label for="stack-name">{w.name}</label>
-        <input
-          id="stack-name"
-          class="mono"
-          value={name}
-          placeholder={fill(w.assumed, { value: assumedName(fileName) })}
-          spellcheck={false}
-          autocapitalize="off"
-          autocomplete="off"
-          onInput={({ currentTarget }) => session.edit({ name: currentTarget.value })}
-        />
-        <label class="prune" title={w.pruneHint}>
-          <input type="checkbox" checked={prune} onChange={() => session.edit({ prune: !prune })} />
-          <span class="mono">--prune</span>
-          <span class="vh">{w.pruneHint}</span>
-        </label>
-      </div>
-    </div>
   );
 }
 

@@ -1,4 +1,4 @@
-import type { ComponentChildren, JSX } from 'preact';
+import type { JSX } from 'preact';
 import { Icon } from '../../../ui/controls/icons.tsx';
 import { MoreMenu } from '../../../ui/controls/MoreMenu.tsx';
 
@@ -6,17 +6,15 @@ interface Props {
   id: string;
   class: string;
   label: string;
-  /** What the button shows, if that isn't its label. */
-  children?: ComponentChildren;
   disabled?: boolean;
   items: readonly { title: string; about: string; onSelect: () => void }[];
 }
 
 /** A button that opens a list of actions. */
-export function MenuButton({ id, label, children, items, ...button }: Props): JSX.Element {
+export function MenuButton({ id, label, items, ...button }: Props): JSX.Element {
   const content = (
     <>
-      {children ?? label}
+      {label}
       <Icon name="down" size={12} />
     </>
   );

@@ -11,6 +11,7 @@ import { RehearsalContext, useRehearsal } from './context.ts';
 import { InputPane } from './InputPane.tsx';
 import { ReportPane } from './ReportPane.tsx';
 import { startSession } from './start-session.ts';
+import { useOpening } from './use-opening.ts';
 import { useWatched } from './use-watched.ts';
 
 const FindingLab = lazy(() => import('./FindingLab.tsx'));
@@ -20,16 +21,18 @@ interface Props {
   titles: Readonly<Record<string, string>>;
 }
 
-/** The inputs beside the report, or in their place the lab of a finding. */
+/** The inputs beside the report, or in their place a lab. */
 export default function RehearsalPage({ locale, titles }: Props): JSX.Element {
   const w = rehearsalWords[locale];
-  const [{ session, isKept }] = useState(startSession);
+  const [{ session, isKept }] = useState(() => startSession(locale));
   const { index, open, close } = useWatched();
   const report = session.report.value;
-  const finding = index === undefined ? undefined : report?.rehearsal.findings[index];
-  const watched = report && finding && canWatch(report.rehearsal, finding) ? { ...report, finding } : undefined;
+  const finding = typeof index === 'number' ? report?.rehearsal.findings[index] : undefined;
+  const hasLab = report && (finding ? canWatch(report.rehearsal, finding) : index === 'lab');
+  const watched = hasLab ? { ...report, finding } : undefined;
   const isWatching = watched !== undefined;
-  const isRunning = session.attempt.value?.status === 'running';
+  const isRunning = session.attempt.value?.status === 'running' || session.converting.value === 'running';
+  const opening = useOpening(session, !isWatching);
 
   // An address from another tab or an older report must not open a lab later on.
   useEffect(() => {
@@ -37,7 +40,8 @@ export default function RehearsalPage({ locale, titles }: Props): JSX.Element {
   }, [index, isWatching, isRunning, close]);
   const lastIndex = useRef(index);
   useEffect(() => {
-    if (index === undefined && lastIndex.current !== undefined) session.showFinding(lastIndex.current);
+    if (index === undefined && typeof lastIndex.current === 'number') session.showFinding(lastIndex.current);
+    if (index === undefined && lastIndex.current === 'lab') document.querySelector<HTMLElement>('#open-lab')?.focus();
     lastIndex.current = index;
   }, [session, index]);
   useEffect(() => {
@@ -55,9 +59,14 @@ export default function RehearsalPage({ locale, titles }: Props): JSX.Element {
   }, [session, isWatching]);
 
   return (
-    <RehearsalContext.Provider value={{ session, locale, w, titles, watch: open }}>
+    <RehearsalContext.Provider value={{ session, locale, w, titles, watch: open, opening }}>
       {/* The panes stay mounted behind the lab, so that they keep their scroll positions and the editor's history. */}
-      <div class="both" data-pane={session.pane.value} inert={isWatching}>
+      <div
+        class="both"
+        data-pane={session.pane.value}
+        data-dragging={opening.status.value === 'dragging'}
+        inert={isWatching}
+      >
         <InputPane isKept={isKept.value} />
         <Splitter label={w.splitter} property="--input-w" orientation="vertical" min={360} max={900} initial={448} />
         <ReportPane />

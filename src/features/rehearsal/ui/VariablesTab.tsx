@@ -12,12 +12,13 @@ import { LineLink } from './parts.tsx';
 export function VariablesTab(): JSX.Element {
   const { session, w } = useRehearsal();
   const used = usedVariables(session.draft.value);
+  const isProject = session.draft.value.compose !== undefined;
   const [pasted, setPasted] = useState<string>();
   if (used.length === 0)
     return (
       <p class="form mute">
         <span>
-          <RichText text={w.variables.none} />
+          <RichText text={isProject ? w.project.noVariables : w.variables.none} />
         </span>
       </p>
     );
@@ -28,7 +29,7 @@ export function VariablesTab(): JSX.Element {
           <tr>
             <th>{w.variables.name}</th>
             <th>{w.variables.value}</th>
-            <th>{w.variables.usedOn}</th>
+            {!isProject && <th>{w.variables.usedOn}</th>}
           </tr>
         </thead>
         <tbody>
@@ -37,7 +38,7 @@ export function VariablesTab(): JSX.Element {
           ))}
         </tbody>
       </table>
-      <p class="mute">{w.variables.privacy}</p>
+      <p class="mute">{isProject ? w.project.variables : w.variables.privacy}</p>
       {pasted !== undefined && (
         <label>
           {w.variables.envFile}
@@ -63,7 +64,7 @@ export function VariablesTab(): JSX.Element {
 
 function Variable({ name, line }: UsedVariable): JSX.Element {
   const { session, w } = useRehearsal();
-  const { variables } = session.draft.value;
+  const { variables, compose } = session.draft.value;
   const value = lookUp(variables, name);
   // Clearing the field unsets the variable. Only an env file can set it to the empty string.
   const set = (text: string): void => {
@@ -100,7 +101,7 @@ function Variable({ name, line }: UsedVariable): JSX.Element {
           </button>
         </span>
       </td>
-      <td>{line === undefined ? w.tabs.before : <LineLink line={line} />}</td>
+      {!compose && <td>{line === undefined ? w.tabs.before : <LineLink line={line} />}</td>}
     </tr>
   );
 }

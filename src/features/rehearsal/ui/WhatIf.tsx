@@ -3,14 +3,14 @@ import type { Rehearsal } from '../model/index.ts';
 import { Outliner } from '../model/report/outline.ts';
 import { findingOfTrial, groupsOf } from './state/findings.ts';
 import { useRehearsal } from './context.ts';
-import { Pin, ServiceName } from './parts.tsx';
+import { Folded, Pin, ServiceName } from './parts.tsx';
 
 /** The trials behind the table's columns. */
 const trials = ['exits', 'silent', 'node', 'registry'];
 
 /** What a bad image or the loss of a node does to each service. A cell leads to the finding that explains it. */
 export function WhatIf({ rehearsal }: { rehearsal: Rehearsal }): JSX.Element | null {
-  const { session, locale } = useRehearsal();
+  const { session, locale, w } = useRehearsal();
   const { title, columns, rows } = new Outliner({ language: locale }).whatIf(rehearsal);
   if (rows.length === 0) return null;
   const groups = groupsOf(rehearsal);
@@ -29,8 +29,7 @@ export function WhatIf({ rehearsal }: { rehearsal: Rehearsal }): JSX.Element | n
     );
   };
   return (
-    <section class="box">
-      <h3 class="vh">{title}</h3>
+    <Folded title={title} about={w.whatIf}>
       <table class="what-if">
         <thead>
           <tr>
@@ -56,6 +55,6 @@ export function WhatIf({ rehearsal }: { rehearsal: Rehearsal }): JSX.Element | n
           ))}
         </tbody>
       </table>
-    </section>
+    </Folded>
   );
 }

@@ -1,6 +1,8 @@
 import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
 import type { RehearsalSession } from './state/session.ts';
+import type { Opening } from './use-opening.ts';
+import type { Watched } from './use-watched.ts';
 import type { Locale } from '../../../ui/words/index.ts';
 import type { RehearsalWords } from '../words/index.ts';
 
@@ -10,8 +12,8 @@ interface RehearsalContextValue {
   readonly w: RehearsalWords;
   /** The titles of the lessons, by ID. */
   readonly titles: Readonly<Record<string, string>>;
-  /** Opens the lab of the finding with this index. */
-  readonly watch: (index: number) => void;
+  readonly watch: (what: Watched) => void;
+  readonly opening: Opening;
 }
 
 export const RehearsalContext = createContext<RehearsalContextValue | undefined>(undefined);

@@ -2,7 +2,8 @@ import { useState } from 'preact/hooks';
 import type { ComponentChildren, JSX } from 'preact';
 import type { ServiceChange } from '../model/index.ts';
 import type { ListedFinding } from './state/findings.ts';
-import { fill } from '../../../ui/words/index.ts';
+import { pageAddress } from '../../../ui/layout/site-root.ts';
+import { fill, lookUp } from '../../../ui/words/index.ts';
 import { copyText } from '../../../ui/controls/clipboard.ts';
 import { Icon } from '../../../ui/controls/icons.tsx';
 import { useRehearsal } from './context.ts';
@@ -49,6 +50,28 @@ export function LineLink({ line }: { line: number }): JSX.Element {
   );
 }
 
+/** A link to a lesson's step, as in `volumes#pin`. It opens a new tab, because this one can't keep a folder or a password. */
+export function LessonLink({
+  lesson = '',
+  isAfterText,
+}: {
+  lesson: string | undefined;
+  isAfterText: boolean;
+}): JSX.Element | null {
+  const { w, titles } = useRehearsal();
+  const [id = '', step] = lesson.split('#');
+  const title = lookUp(titles, id);
+  if (title === undefined) return null;
+  return (
+    <>
+      {isAfterText && ' · '}
+      <a href={pageAddress(`${id}/${step === undefined ? '' : `#${step}`}`)} target="_blank" rel="noreferrer">
+        {fill(w.lesson, { title })}
+      </a>
+    </>
+  );
+}
+
 /** A command or some lines of a file, with a Copy button. */
 export function Snippet({ text }: { text: string }): JSX.Element {
   const { w } = useRehearsal();
@@ -67,17 +90,18 @@ export function Snippet({ text }: { text: string }): JSX.Element {
 /** A section of the report that starts collapsed. */
 export function Folded(props: {
   title: string;
-  count: number;
+  count?: number;
+  onToggle?: () => void;
   about: string;
   children: ComponentChildren;
 }): JSX.Element {
-  const { title, count, about, children } = props;
+  const { title, count, about, onToggle, children } = props;
   return (
-    <details class="box">
+    <details class="box" onToggle={onToggle}>
       <summary>
         <Icon name="next" size={14} />
         <h3>{title}</h3>
-        <span class="badge">{count}</span>
+        {count !== undefined && <span class="badge">{count}</span>}
         <span class="clip mute hide-s">{about}</span>
       </summary>
       {children}

@@ -1,5 +1,5 @@
 import { effect, signal, type ReadonlySignal } from '@preact/signals';
-import type { Answer } from '../model/worker.ts';
+import type { Language } from '../../../i18n/text.ts';
 import { releaseTag } from '../../../ui/offline/protocol.ts';
 import { siteRoot } from '../../../ui/layout/site-root.ts';
 import { keepRehearsal, keptRehearsal, takeHandedOver } from './state/saved-draft.ts';
@@ -10,7 +10,7 @@ const saveDelay = 500;
 
 const startWorker: StartWorker = (task, onAnswer, onError) => {
   const worker = new Worker(new URL('embed/v1/tools.js', siteRoot()));
-  worker.onmessage = ({ data }: MessageEvent<Answer>) => onAnswer(data);
+  worker.onmessage = ({ data }: MessageEvent<Parameters<typeof onAnswer>[0]>) => onAnswer(data);
   worker.onerror = onError;
   worker.postMessage(task);
   return () => {
@@ -20,9 +20,9 @@ const startWorker: StartWorker = (task, onAnswer, onError) => {
 };
 
 /** Starts the page's session with what this tab has kept, and keeps it from now on. */
-export function startSession(): { session: RehearsalSession; isKept: ReadonlySignal<boolean> } {
+export function startSession(language: Language): { session: RehearsalSession; isKept: ReadonlySignal<boolean> } {
   const release = document.querySelector<HTMLMetaElement>(`meta[name="${releaseTag}"]`)?.content ?? '';
-  const session = new RehearsalSession(startWorker, keptRehearsal(release));
+  const session = new RehearsalSession(startWorker, keptRehearsal(release), language);
   const { draft, report } = session;
   const first = draft.value;
   const isKept = signal(true);

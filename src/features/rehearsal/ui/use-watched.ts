@@ -1,15 +1,19 @@
 import { useCallback, useEffect, useState } from 'preact/hooks';
 
-function inAddress(): number | undefined {
+/** The index of a finding, or the deployed stack. */
+export type Watched = number | 'lab';
+
+function inAddress(): Watched | undefined {
   const index = new URLSearchParams(location.search).get('watch') ?? '';
+  if (index === 'lab') return index;
   return /^\d+$/.test(index) ? Number(index) : undefined;
 }
 
 /**
- * The index of the finding whose lab is open. It's in the address, as `?watch=2`, so that Back leads to the report, and Forward
- * and a reload lead to the lab.
+ * Whose lab is open. It's in the address, as `?watch=2` or `?watch=lab`, so that Back leads to the report, and Forward and a
+ * reload lead to the lab.
  */
-export function useWatched(): { index: number | undefined; open: (index: number) => void; close: () => void } {
+export function useWatched(): { index: Watched | undefined; open: (index: Watched) => void; close: () => void } {
   const [index, setIndex] = useState(inAddress);
   useEffect(() => {
     const follow = (): void => setIndex(inAddress());

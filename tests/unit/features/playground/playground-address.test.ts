@@ -53,6 +53,7 @@ test.each([
   ['a name that is a flag', `${linkTo(file)}&name=--prune`, 'damaged'],
   ['a missing end', linkTo(file).slice(0, -4), 'damaged'],
   ['too large a file', linkTo('#'.repeat(maxStackBytes + 1)), 'large'],
+  ['an unknown engine', `${linkTo('services: {}')}&engine=27`, 'damaged'],
   ['a later format', '#stack=2abc', 'newer'],
 ])('a stack link with %s is reported, and the example opens', async (_, link, fault) => {
   expect(await go(link)).toMatchObject({ lab: { name: 'example-shop' }, problem: { link: 'stack', fault } });

@@ -5,18 +5,22 @@ import { emptyDraft, taskOf, usedVariables } from '../../../../src/features/rehe
 import { examples } from '../../../../src/features/rehearsal/ui/state/examples.ts';
 import { RehearsalSession } from '../../../../src/features/rehearsal/ui/state/session.ts';
 
-const { stack } = examples.update;
+const example = { ...emptyDraft, ...examples.update };
+const { stack } = example;
 const rehearsal = { findings: [] } as unknown as Rehearsal;
 const fix: Fix = { summary: { en: '', ko: '' }, patch: '', files: [{ name: 'shop.yml', text: `${stack}# fixed\n` }] };
 
 /** A session that has shown the example's report, with workers that answer when the test tells them to. */
 function opened() {
   const workers: { task: Task; answer: (answer: Answer) => void; crash: () => void; isStopped: boolean }[] = [];
-  const session = new RehearsalSession((task, answer, crash) => {
-    const worker = { task, answer, crash, isStopped: false };
-    workers.push(worker);
-    return () => (worker.isStopped = true);
-  });
+  const session = new RehearsalSession(
+    (task, answer, crash) => {
+      const worker = { task: task as Task, answer, crash, isStopped: false };
+      workers.push(worker);
+      return () => (worker.isStopped = true);
+    },
+    { draft: example },
+  );
   const finish = (): void => workers.at(-1)!.answer({ rehearsal, hidden: rehearsal });
   session.open();
   finish();
@@ -97,7 +101,7 @@ test('a file of one’s own is not compared with the example’s running version
 
 test('an opened file keeps its name, and the stack’s name and size are guesses until they are chosen', () => {
   const { session, workers } = opened();
-  session.load({ stack: 'services: {}', fileName: 'docker-stack.yml' });
+  session.load({ ...example, stack: 'services: {}', fileName: 'docker-stack.yml' });
   const files = [{ name: 'docker-stack.yml' }];
   expect(workers[1]!.task).toMatchObject({ name: 'stack', isNameStated: false, files });
   expect(workers[1]!.task.assumptions).toEqual({});
@@ -111,7 +115,7 @@ test('an imported swarm needs its description', () => {
   session.edit({ target: 'imported' });
   session.rehearse();
   expect([session.tab.value, workers.length]).toEqual(['swarm', 1]);
-  session.load({ swarm: '[]' });
+  session.load({ ...session.draft.value, swarm: '[]' });
   expect(workers[1]!.task).toMatchObject({ swarm: '[]' });
   expect(workers[1]!.task.before).toBeUndefined();
 });
@@ -146,7 +150,7 @@ test('variables are listed with their first line', () => {
 });
 
 test("doesn't compare a file of the same shape with the example's running version", () => {
-  const session = new RehearsalSession(() => () => undefined);
-  session.load({ stack: examples.update.stack.replace(/(image|test|interval|ports): .*/g, '$1: own') });
+  const session = new RehearsalSession(() => () => undefined, { draft: example });
+  session.load({ ...example, stack: examples.update.stack.replace(/(image|test|interval|ports): .*/g, '$1: own') });
   expect(session.draft.value.before).toBe('');
 });

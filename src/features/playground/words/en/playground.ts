@@ -102,22 +102,11 @@ export const playground = {
   // Files
   openFile: 'Open file',
   chooseFile: 'Choose a file',
+  useEditor: "This is a stack file. Paste it into the lab's editor, and deploy it from the terminal.",
   unknownFile: "This file isn't a shared lab, a stack file or a swarm.json.",
   // Stack files and their links
-  stackButton: 'Stack file',
-  stackTitle: 'Try a stack file',
-  stackIntro: 'Deploy your file on a new three-node swarm. Want a report on what could go wrong instead?',
-  stackField: 'Paste or drop your stack file',
-  stackName: 'Stack name',
-  invalidStackName: 'Use up to 40 letters, digits, hyphens and underscores, starting with a letter or digit.',
-  stackTooLarge: 'This file is over the limit of {n} KB.',
+  stackButton: 'Your own file',
   deploy: 'Deploy the stack',
-  linkTitle: 'Let others try it',
-  linkIntro: 'The link contains the whole file, so remove any real passwords first.',
-  longLink: 'Chat and email apps may truncate a link this long.',
-  link: 'Link',
-  markdown: 'Markdown for a README',
-  linkText: 'Try this stack in Swarmbox',
   stackPreviewTitle: 'Try the stack {name}',
   stackPreviewIntro:
     'This link contains the stack file below. Swarmbox deploys it on three emulated hosts in this tab, and runs nothing else.',
@@ -145,5 +134,4 @@ export const playground = {
   isStackFile: 'This is a stack file, not a swarm.json.',
   rehearseFile: 'Rehearse this file',
   rehearseIt: 'Rehearse it',
-  deployIt: 'Deploy it here',
 };

@@ -102,22 +102,11 @@ export const playground: typeof en.playground = {
   // Files
   openFile: '파일 열기',
   chooseFile: '파일 선택',
+  useEditor: '스택 파일이에요. 실습의 편집기에 붙여 넣고 터미널에서 배포하세요.',
   unknownFile: '공유받은 실습이나 스택 파일, swarm.json만 열 수 있어요.',
   // Stack files and their links
-  stackButton: '스택 파일',
-  stackTitle: '스택 파일 실행해 보기',
-  stackIntro: '노드 3대로 된 새 스웜에 파일을 배포해요. 어떤 문제가 생길지 보고서로 받아 볼 수도 있어요.',
-  stackField: '스택 파일을 붙여 넣거나 끌어다 놓으세요',
-  stackName: '스택 이름',
-  invalidStackName: '영문자나 숫자로 시작하고, 영문자, 숫자, 하이픈, 밑줄로 40자까지 쓸 수 있어요.',
-  stackTooLarge: '파일이 너무 커요. {n}KB까지 쓸 수 있어요.',
+  stackButton: '내 파일 배포',
   deploy: '스택 배포하기',
-  linkTitle: '링크로 공유하기',
-  linkIntro: '링크에 파일 내용이 모두 들어가니, 실제 비밀번호는 먼저 지우세요.',
-  longLink: '링크가 길어서 채팅이나 메일에서는 잘릴 수 있어요.',
-  link: '링크',
-  markdown: 'README에 넣을 Markdown',
-  linkText: 'Swarmbox에서 이 스택 실행해 보기',
   stackPreviewTitle: '{name} 스택 실행해 보기',
   stackPreviewIntro:
     '이 링크에는 아래 스택 파일이 들어 있어요. 이 탭에서 에뮬레이션하는 호스트 3대에 배포할 뿐, 다른 명령은 실행하지 않아요.',
@@ -145,5 +134,4 @@ export const playground: typeof en.playground = {
   isStackFile: 'swarm.json이 아니라 스택 파일이에요.',
   rehearseFile: '이 파일 리허설하기',
   rehearseIt: '리허설하기',
-  deployIt: '여기에 배포하기',
 };

@@ -32,16 +32,24 @@ volumes:
 const shopVariables = { DB_URL: 'postgres://db/shop', DB_PASSWORD: 'example', LOG_LEVEL: 'debug' };
 
 const blog = `services:
-  blog:
-    image: nginx:1.27
-    container_name: blog
+  web:
+    build: .
     restart: always
     ports: ["8080:80"]
+    env_file: .env
     depends_on: [cache]
   cache:
     image: redis:7
+    restart: always
     ports: ["127.0.0.1:6379:6379"]
+    volumes:
+      - data:/data
+volumes:
+  data:
 `;
+
+/** The files of the example that is converted first. */
+export const exampleProject = { 'compose.yaml': blog, '.env': 'export CACHE_URL="redis://cache"\n' };
 
 export const examples = {
   update: {
@@ -60,7 +68,4 @@ export const examples = {
     stack: shop.replace('- data:', '- db-data:').replace('\n  data:', '\n  db-data:'),
     variables: shopVariables,
   },
-  compose: { fileName: 'blog.yml', before: '', stack: blog, variables: {} },
 } as const;
-
-export type ExampleName = keyof typeof examples;

@@ -30,13 +30,21 @@ const isServiceName = (name: string): boolean => /^\w[\w.-]*$/.test(name);
 
 /** Writes the lines that type commands into terminals. */
 class Typist {
-  /** The terminals must be opened before anything is typed. */
   readonly hosts = new Set<string>();
   readonly #prefixes = new Map<string, string>();
 
   type(at: Micros, host: string, command: string): Line {
     this.hosts.add(host);
     return { at, input: { type: 'terminal.input', terminal: terminalOf(host), data: `${command}\r` } };
+  }
+
+  /** The lines, after those that open the terminals at `start`. */
+  script(start: Micros, lines: readonly Line[]): ScriptLine[] {
+    const terminals = [...this.hosts].map((host): Line => ({
+      at: start,
+      input: { type: 'terminal.open', terminal: terminalOf(host), host, cols: 135, rows: 24 },
+    }));
+    return [...terminals, ...lines].map((line, seq) => ({ ...line, seq }));
   }
 
   /** A trial runs its commands out of sight. This types those that matter into the host's terminal instead. */
@@ -101,11 +109,28 @@ export function replayOf(rehearsal: Rehearsal, finding: Finding): Replay | undef
   // After a refusal, Docker's error is the evidence.
   const evidence =
     host === undefined || rehearsal.refusal !== undefined ? [] : [typist.type(moment.at, host, `docker ${query}`)];
-  const terminals = [...typist.hosts].map((each): Line => ({
-    at: header.start,
-    input: { type: 'terminal.open', terminal: terminalOf(each), host: each, cols: 135, rows: 24 },
-  }));
-  const all = [...terminals, ...past, ...evidence, ...future].map((line, seq) => ({ ...line, seq }));
+  const all = typist.script(header.start, [...past, ...evidence, ...future]);
   const pauseAt = moment.at + margin;
   return { lab: { header, lines: all, now: Math.max(pauseAt, all.at(-1)?.at ?? 0) + 10 * second }, pauseAt, since };
+}
+
+/** The rehearsal's own lab as it is after the deployment, without its visitors and trials. */
+export function deployedLab({ scripts, deployedAt, name, refusal }: Rehearsal): Replay {
+  const { header, lines: recorded } = scripts['release']!;
+  const typist = new Typist();
+  // The next release may begin at the very moment at which the deployment has settled.
+  const isLater = ({ at, input }: Line): boolean =>
+    at > deployedAt || (input.type === 'exec' && /; docker service update -d --force \S+$/.test(input.command));
+  const lines = recorded
+    .filter((line) => line.input.type !== 'request' && !isLater(line))
+    .flatMap(({ at, input }) => typist.reveal({ at, input }));
+  const [host] = typist.hosts;
+  const listing =
+    host === undefined || refusal !== undefined ? [] : [typist.type(deployedAt, host, `docker stack services ${name}`)];
+  const pauseAt = deployedAt + margin;
+  return {
+    lab: { header, lines: typist.script(header.start, [...lines, ...listing]), now: pauseAt },
+    pauseAt,
+    since: deployedAt,
+  };
 }

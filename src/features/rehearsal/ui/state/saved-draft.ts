@@ -1,12 +1,13 @@
 import type { Reports, Task } from '../../model/worker.ts';
-import { emptyDraft, normalized, type Draft } from './draft.ts';
+import { differenceOf, emptyDraft, normalized, taskOf, type Draft } from './draft.ts';
+import { withoutPasswords } from './without-passwords.ts';
 import { inCourse } from '../../../../ui/storage/course-storage.ts';
 import { takeHandedOverStack } from '../../../../ui/storage/handed-over-stack.ts';
 import { tabStore } from '../../../../ui/storage/safe-store.ts';
 
 /*
- * Keeps the rehearsal page's inputs and report across reloads. Stack files may contain passwords, so they go into
- * sessionStorage, which ends with the tab and which no other tab can read.
+ * Keeps the rehearsal page's inputs and report across reloads. Passwords are left out, but no search finds them all. So the
+ * rest goes into sessionStorage, which ends with the tab and which no other tab can read.
  */
 
 const key = (): string => inCourse('swarmbox:rehearsal:3');
@@ -51,9 +52,13 @@ export function keptRehearsal(release: string): KeptRehearsal | undefined {
  * Browsers only keep a few megabytes. If there's no room, the report goes first, since it can be computed again, and then the
  * swarm's description.
  *
- * @returns whether the whole draft was stored
+ * @returns whether there was room for the draft
  */
-export function keepRehearsal({ draft, report }: KeptRehearsal, release: string): boolean {
+export function keepRehearsal(kept: KeptRehearsal, release: string): boolean {
+  const draft = withoutPasswords(kept.draft);
+  // A report has the values of its task, which may be older than the draft's.
+  const isSafe = draft === kept.draft && kept.report && !differenceOf(kept.report.task, taskOf(draft));
+  const report = isSafe ? kept.report : undefined;
   // An older draft must not come back in place of one that doesn't fit.
   for (const name of [formerKey, key()]) tabStore.writeJson(name, undefined);
   const store = (value: Stored): boolean => tabStore.writeJson(key(), value);

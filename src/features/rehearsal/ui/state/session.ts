@@ -1,14 +1,22 @@
 import { batch, computed, signal } from '@preact/signals';
 import type { Fix, ServiceChange, Text } from '../../model/index.ts';
+import type { Language } from '../../../../i18n/text.ts';
+import type { ConvertAnswer, ConvertTask } from '../../model/project/convert-project.ts';
 import type { Answer, Task } from '../../model/worker.ts';
 import type { TwinFault } from '../../../../twin/index.ts';
-import { differenceOf, emptyDraft, hasLeftoverExample, missingInput, taskOf, type Draft } from './draft.ts';
+import { differenceOf, emptyDraft, finishedConversion, hasLeftoverExample, isBlank, missingInput } from './draft.ts';
+import { needsConversion, projectOf, taskOf, type Compose, type Draft } from './draft.ts';
 import { examples } from './examples.ts';
 import { groupsOf } from './findings.ts';
+import { pathsOf, seemsCompose, stackAsProject } from './kinds.ts';
 import type { KeptRehearsal, Report } from './saved-draft.ts';
 
-/** Starts a rehearsal in a worker, and returns a function that ends it. */
-export type StartWorker = (task: Task, onAnswer: (answer: Answer) => void, onError: () => void) => () => void;
+/** Starts a task in a worker, and returns a function that ends it. */
+export type StartWorker = (
+  task: Task | ConvertTask,
+  onAnswer: (answer: Answer | ConvertAnswer) => void,
+  onError: () => void,
+) => () => void;
 
 /** A rehearsal without a report: it's still running, or it ended early. */
 export interface Attempt {
@@ -25,15 +33,19 @@ export interface Undoable extends KeptRehearsal {
   readonly kind: 'fixed' | 'replaced' | 'exampleRemoved';
 }
 
-export type InputTab = 'stack' | 'before' | 'swarm' | 'variables';
+export type InputTab = 'stack' | 'files' | 'before' | 'swarm' | 'variables';
 
 /** The state of the rehearsal page. */
 export class RehearsalSession {
-  readonly draft = signal<Draft>({ ...emptyDraft, ...examples.update });
+  readonly draft = signal<Draft>(emptyDraft);
+  /** Undefined unless a conversion is running, or its worker has failed. */
+  readonly converting = signal<'running' | 'crashed' | undefined>(undefined);
   readonly report = signal<Report | undefined>(undefined);
   readonly attempt = signal<Attempt | undefined>(undefined);
   readonly undoable = signal<Undoable | undefined>(undefined);
   readonly tab = signal<InputTab>('stack');
+  /** The path of the file that the tab of files shows. */
+  readonly file = signal<string | undefined>(undefined);
   /** The pane that a phone shows. */
   readonly pane = signal<'input' | 'report'>('report');
   /** The index of the selected finding. */
@@ -42,26 +54,38 @@ export class RehearsalSession {
   readonly revealed = signal<{ readonly line?: number; readonly finding?: number }>({});
   /** What has changed since the rehearsal on display began. */
   readonly outdated = computed(() => {
+    const draft = this.draft.value;
+    if (draft.conversion && needsConversion(draft)) return 'settings';
     const task = (this.attempt.value ?? this.report.value)?.task;
-    return task && differenceOf(task, taskOf(this.draft.value));
+    return task && differenceOf(task, taskOf(draft));
   });
   readonly #startWorker: StartWorker;
+  readonly #language: Language;
   #stopWorker: (() => void) | undefined;
+  #stopConverter: (() => void) | undefined;
 
-  constructor(startWorker: StartWorker, kept?: KeptRehearsal) {
+  /** @param language that of DEPLOY.md */
+  constructor(startWorker: StartWorker, kept?: KeptRehearsal, language: Language = 'en') {
     this.#startWorker = startWorker;
+    this.#language = language;
     if (kept) this.draft.value = kept.draft;
+    if (kept?.draft.compose) this.tab.value = 'files';
     this.#show(kept?.report);
   }
 
   /** Makes sure that the page doesn't open without a report. */
   open(): void {
-    if (!this.report.value) this.rehearse();
+    if (!this.report.value) this.#start();
   }
 
   /** Takes what the visitor has typed or chosen. */
   edit(change: Partial<Draft>): void {
     const draft = { ...this.draft.value, ...change };
+    // A whole file that is pasted into the empty page needs no further press.
+    if (!draft.compose && isBlank(this.draft.value.stack) && /^services:\s*\n\s+\S/m.test(change.stack ?? '')) {
+      this.pane.value = 'report';
+      return this.load(seemsCompose(draft.stack) && isBlank(draft.before) ? stackAsProject(draft) : draft);
+    }
     batch(() => {
       this.undoable.value = undefined;
       if (!hasLeftoverExample(draft)) this.draft.value = draft;
@@ -69,19 +93,31 @@ export class RehearsalSession {
     });
   }
 
-  /** Replaces inputs with an example, an opened file or nothing, and rehearses the result. */
-  load(change: Partial<Draft>): void {
-    const draft = { ...this.draft.value, ...change };
+  /** Replaces the inputs with an example, opened files or nothing, and rehearses the result. */
+  load(draft: Draft): void {
+    const old = this.draft.value;
+    const change = draft.stack === old.stack ? {} : { stack: draft.stack, fileName: draft.fileName };
     batch(() => {
       this.#replace('replaced', hasLeftoverExample(draft) ? withoutExample(draft, change) : draft);
-      this.#stop();
+      // There's nothing to bring back to an empty page.
+      if (old === emptyDraft) this.undoable.value = undefined;
+      if (!draft.compose !== !old.compose) this.tab.value = draft.compose ? 'files' : 'stack';
+      this.#stopAll();
       this.#show(undefined);
       this.#start();
     });
   }
 
+  /** Changes how the project is converted, and converts it again. */
+  choose(change: Partial<Compose>): void {
+    batch(() => {
+      this.edit({ compose: { ...this.draft.value.compose!, ...change } });
+      this.#start();
+    });
+  }
+
   /** Edits the file and rehearses it again. An outdated report's fix would overwrite newer edits, so it's ignored. */
-  applyFix({ files: [file] }: Fix): void {
+  applyFix({ files: [file] }: Pick<Fix, 'files'>): void {
     if (!file || this.outdated.value) return;
     batch(() => {
       this.#replace('fixed', { ...this.draft.value, stack: file.text });
@@ -94,8 +130,11 @@ export class RehearsalSession {
     const before = this.undoable.value;
     if (!before) return;
     batch(() => {
-      this.#stop();
+      if (before.draft.conversion !== this.draft.value.conversion || !before.draft.conversion) this.#stopAll();
+      else this.#stop();
       this.undoable.value = undefined;
+      if (!before.draft.compose !== !this.draft.value.compose)
+        this.tab.value = before.draft.compose ? 'files' : 'stack';
       this.draft.value = before.draft;
       this.#show(before.report);
       if (!before.report) this.#start();
@@ -106,9 +145,9 @@ export class RehearsalSession {
   rehearse(): void {
     const missing = missingInput(this.draft.value);
     batch(() => {
-      this.pane.value = missing ? 'input' : 'report';
-      if (missing) this.tab.value = missing;
-      else this.#start();
+      if (missing && missing !== 'folder') return this.showTab(missing);
+      this.pane.value = 'report';
+      this.#start();
     });
   }
 
@@ -117,10 +156,26 @@ export class RehearsalSession {
     if (this.attempt.value?.status === 'running') this.#end('cancelled');
   }
 
-  showLine(line: number): void {
+  showTab(tab: InputTab): void {
     batch(() => {
       this.pane.value = 'input';
-      this.tab.value = 'stack';
+      this.tab.value = tab;
+    });
+  }
+
+  /** Opens a file of the project, or one beside the stack file. It's added if it doesn't exist. */
+  showFile(path: string): void {
+    const draft = this.draft.value;
+    batch(() => {
+      if (!pathsOf(draft).includes(path)) this.edit({ texts: { ...draft.texts, [path]: '' } });
+      this.file.value = path;
+      this.showTab('files');
+    });
+  }
+
+  showLine(line: number): void {
+    batch(() => {
+      this.showTab('stack');
       this.revealed.value = { line };
     });
   }
@@ -139,13 +194,45 @@ export class RehearsalSession {
   }
 
   #start(): void {
-    if (missingInput(this.draft.value)) return;
+    const draft = this.draft.value;
+    if (missingInput(draft)) return;
+    // What a refusal is about may have been corrected in the stack file.
+    if (needsConversion(draft) || draft.conversion?.result.ok === false || isBlank(draft.stack)) return this.#convert();
+    if (this.converting.value) this.#stopAll();
+    this.#rehearse();
+  }
+
+  #convert(): void {
+    const { stack: edited, compose, engine } = this.draft.value;
+    const project = projectOf(this.draft.value, this.#language)!;
+    const receive = ({ result, survey }: ConvertAnswer): void => {
+      const draft = this.draft.value;
+      // What was typed in the meantime has to be carried over too.
+      if (draft.stack !== edited) return this.#convert();
+      this.#stopAll();
+      const made = result.ok && { stack: result.stack, compose: { ...draft.compose!, base: result.base } };
+      this.draft.value = { ...draft, ...made, conversion: { result, survey, project, engine } };
+      this.#show(undefined);
+      this.#rehearse();
+    };
+    this.#stopAll();
+    this.attempt.value = undefined;
+    this.converting.value = 'running';
+    this.#stopConverter = this.#startWorker(
+      { project, base: compose!.base, edited },
+      (answer) => batch(() => receive(answer as ConvertAnswer)),
+      () => (this.converting.value = 'crashed'),
+    );
+  }
+
+  #rehearse(): void {
+    if (this.draft.value.compose && !finishedConversion(this.draft.value)) return;
     const task = taskOf(this.draft.value);
     this.#stop();
     this.attempt.value = { task, status: 'running' };
     this.#stopWorker = this.#startWorker(
       task,
-      (answer) => this.#receive(answer),
+      (answer) => this.#receive(answer as Answer),
       () => this.#end('crashed'),
     );
   }
@@ -178,6 +265,13 @@ export class RehearsalSession {
   #stop(): void {
     this.#stopWorker?.();
     this.#stopWorker = undefined;
+  }
+
+  #stopAll(): void {
+    this.#stop();
+    this.#stopConverter?.();
+    this.#stopConverter = undefined;
+    this.converting.value = undefined;
   }
 }
 

@@ -1,8 +1,11 @@
+import { project } from './project.ts';
+
 /** The rehearsal of a stack file. */
 export const rehearsal = {
-  title: 'Rehearse a deployment',
-  about: 'A dry run of `docker stack deploy`, emulated in this browser.',
-  panes: { label: 'Panes', input: 'File', report: 'Report' },
+  title: 'Convert and rehearse',
+  about: 'Turn a Compose app into a stack, and try `docker stack deploy` on an emulated swarm. Nothing is uploaded.',
+  project,
+  panes: { label: 'Panes', input: 'Files', report: 'Report' },
   splitter: 'Width of the file and the report',
   target: 'Target',
   targets: { empty: 'Empty swarm', imported: 'Imported swarm' },
@@ -10,10 +13,19 @@ export const rehearsal = {
   nodes: '{n} {n|node|nodes}',
   name: 'Stack',
   assumed: '{value} (assumed)',
+  engine: 'Engine',
+  importedEngine: 'For nodes that don’t name a version',
   pruneHint: 'Remove services that are no longer in the file',
-  tabs: { label: 'Inputs', stack: 'New file', before: 'Running version', swarm: 'Swarm', variables: 'Variables' },
+  tabs: {
+    label: 'Inputs',
+    stack: 'Stack file',
+    files: 'Other files',
+    before: 'Running',
+    swarm: 'Swarm',
+    variables: 'Variables',
+  },
   placeholders: {
-    stack: 'Paste your stack file, or drop it here.',
+    stack: 'Paste a Compose file or a stack file here.',
     before: 'Paste the stack file that’s deployed now.',
   },
   beforeHints: {
@@ -40,16 +52,34 @@ export const rehearsal = {
     unset: 'Not set',
     show: 'Show the value of {name}',
     privacy:
-      'Values stay in this tab until you close it. The report on this page shows them. Exported reports and shared labs hide them, except in harmless fields such as an image’s tag. If a variable has no value, the report says what it used instead.',
+      'Values stay in this tab until you close it, and passwords until you reload. The report on this page shows them. Exported reports and shared labs hide them, except in harmless fields such as an image’s tag. If a variable has no value, the report says what it used instead.',
     paste: 'Paste a .env file',
     envFile: 'Contents of your .env file',
     done: 'Done',
   },
   files: {
-    open: 'Open',
+    folder: 'Folder',
+    open: 'Files',
+    reading: 'Reading your files…',
+    dismiss: 'Dismiss',
+    shown: 'File to show',
+    add: 'Add a file',
+    create: 'Add',
+    path: 'Path of the file',
+    pathExamples: '.env, or conf/site.conf',
+    paste: 'Paste the contents of {name}.',
+    remove: 'Remove',
+    revert: 'Discard edits',
+    beside: 'Add the env files, configs, secrets and mounted files that your stack file names, under the same paths.',
+    inFolder:
+      'The rehearsal reads env files, configs, secrets and mounted files from the folder {name}. You can add others here.',
+    tooMany:
+      '{name} has more than {n} files, not counting folders such as node_modules and .git. Open a copy without its data and build output.',
+    noCompose: '{name} has no Compose file or stack file. Choose the folder in which you run docker compose.',
     hints: {
       stack: 'Open the stack file to deploy',
       before: 'Open the stack file that’s deployed now',
+      files: 'Add files',
       swarm: 'Open swarm.json',
       variables: 'Open a .env file',
     },
@@ -61,7 +91,7 @@ export const rehearsal = {
   examples: {
     update: { title: 'A risky update', about: 'Both API tasks restart at once' },
     volume: { title: 'A renamed volume', about: 'The database loses sight of its data' },
-    compose: { title: 'A Compose file', about: 'Its first deployment to a swarm' },
+    compose: { title: 'A Compose project', about: 'Converted, then deployed for the first time' },
   },
   startOver: 'Start over',
   undo: 'Undo',
@@ -71,12 +101,12 @@ export const rehearsal = {
     exampleRemoved: 'The example’s running version was removed.',
   },
   beforeFix: 'Before the fix:',
+  lackingPasswords: 'This page doesn’t store passwords. Enter them again where it says {placeholder}, in {names}.',
   notKept: 'Your browser can’t store all of this input, so you’ll lose some of it if you reload.',
   start: 'Rehearse',
   again: 'Rehearse again',
   cancel: 'Cancel',
   empty: {
-    stack: { title: 'Start with a stack file', about: 'Paste or open your own, or pick one of the examples.' },
     swarm: { title: 'Import your swarm', about: 'The Swarm tab has the command that describes it.' },
     ready: { title: 'Ready to rehearse', about: 'Choose Rehearse, or press Ctrl+Enter.' },
   },
@@ -102,6 +132,7 @@ export const rehearsal = {
   summary: {
     lost: '{lost} of {asked} requests to {services} {lost|fails|fail}.',
     noneLost: 'No request failed in this rehearsal.',
+    nextNoneLost: 'In the next release, none of {asked} requests failed.',
     upAfter: 'All services are up after {n}\u00a0s.',
     notUp: 'Not every service came up.',
   },
@@ -109,8 +140,27 @@ export const rehearsal = {
     button: 'Export',
     markdown: { title: 'Save report', about: 'Markdown, with values hidden' },
     json: { title: 'Save as JSON', about: 'For scripts, with values hidden' },
+    link: { title: 'Link to this stack', about: 'Lets others try the file in the playground' },
     file: { title: 'Save stack file', about: 'With your fixes, and nothing hidden' },
   },
+  link: {
+    title: 'Let others try it',
+    about:
+      'The link contains the whole stack file, but no other files or variables. It deploys the file on one manager and two workers, with the engine that you chose.',
+    tooLarge: 'This file is over the limit of {n} KB.',
+    longName: 'The stack’s name can have up to 40 characters in a link. Shorten it in the Swarm tab.',
+    long: 'Chat and email apps may truncate a link this long.',
+    link: 'Link',
+    markdown: 'Markdown for a README',
+    text: 'Try this stack in Swarmbox',
+  },
+  lab: {
+    open: 'Open in a lab',
+    title: '{name} on the rehearsal’s swarm',
+    about: 'Try anything you like. This lab isn’t saved, because it has your real values.',
+  },
+  deployment: { title: 'The deployment', about: 'What happens to each service, and when' },
+  whatIf: 'A bad image, a lost node, or a registry that’s down',
   changes: {
     title: 'What changes',
     count: '{changed} of {n} {n|service|services}',
@@ -144,8 +194,11 @@ export const rehearsal = {
     show: 'How to fix',
     rehearsed: 'Rehearsed fix:',
     manual: 'Adapt these lines and merge them into your file:',
-    needsCommand:
-      'Merge these lines into your file. Replace COMMAND with a command in the image that fails when the service is unhealthy.',
+    review: 'Check these lines first. A health check’s command has to exist in your image.',
+    add: 'Add these lines and rehearse',
+    notMerged:
+      'These lines can’t be merged automatically. Check that they’re valid YAML, or add them to the file by hand.',
+    needsCommand: 'Replace COMMAND with a command in the image that fails when the service is unhealthy.',
     commands: 'Run this on your swarm:',
   },
   copy: 'Copy',

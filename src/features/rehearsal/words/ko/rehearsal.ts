@@ -1,8 +1,11 @@
+import { project } from './project.ts';
 import type * as en from '../en/rehearsal.ts';
 
 export const rehearsal: typeof en.rehearsal = {
-  title: '배포 리허설',
-  about: '`docker stack deploy`를 브라우저의 에뮬레이터에서 미리 실행해요.',
+  title: '변환과 리허설',
+  about:
+    'Compose 앱을 스택으로 바꾸고, 에뮬레이터에서 `docker stack deploy`를 미리 실행해 봐요. 파일은 어디에도 올리지 않아요.',
+  project,
   panes: { label: '화면 전환', input: '파일', report: '보고서' },
   splitter: '파일과 보고서의 너비',
   target: '대상',
@@ -11,10 +14,19 @@ export const rehearsal: typeof en.rehearsal = {
   nodes: '노드 {n}대',
   name: '스택',
   assumed: '{value}(가정)',
+  engine: '엔진',
+  importedEngine: '버전 정보가 없는 노드에 적용돼요',
   pruneHint: '파일에서 빠진 서비스를 삭제해요',
-  tabs: { label: '입력', stack: '새 파일', before: '운영 중인 버전', swarm: '스웜', variables: '변수' },
+  tabs: {
+    label: '입력',
+    stack: '스택 파일',
+    files: '다른 파일',
+    before: '운영 버전',
+    swarm: '스웜',
+    variables: '변수',
+  },
   placeholders: {
-    stack: '스택 파일을 붙여 넣거나 여기로 끌어다 놓으세요.',
+    stack: 'Compose 파일이나 스택 파일을 여기에 붙여 넣으세요.',
     before: '지금 배포돼 있는 스택 파일을 붙여 넣으세요.',
   },
   beforeHints: {
@@ -42,16 +54,33 @@ export const rehearsal: typeof en.rehearsal = {
     unset: '값 없음',
     show: '{name} 값 보기',
     privacy:
-      '값은 이 탭에만 남고 탭을 닫으면 사라져요. 이 화면의 보고서에는 그대로 나오지만, 보고서를 내보내거나 실습을 공유할 때는 이미지 태그처럼 민감하지 않은 필드만 빼고 숨겨요. 값이 없는 변수를 어떻게 처리했는지는 보고서에 나와요.',
+      '값은 이 탭에만 남고 탭을 닫으면 사라져요. 비밀번호는 새로고침만 해도 사라져요. 이 화면의 보고서에는 그대로 나오지만, 보고서를 내보내거나 실습을 공유할 때는 이미지 태그처럼 민감하지 않은 필드만 빼고 숨겨요. 값이 없는 변수를 어떻게 처리했는지는 보고서에 나와요.',
     paste: '.env 파일 붙여 넣기',
     envFile: '.env 파일의 내용',
     done: '완료',
   },
   files: {
-    open: '열기',
+    folder: '폴더',
+    open: '파일',
+    reading: '파일을 읽는 중이에요…',
+    dismiss: '닫기',
+    shown: '표시할 파일',
+    add: '파일 추가',
+    create: '추가',
+    path: '파일 경로',
+    pathExamples: '.env 또는 conf/site.conf',
+    paste: '{name} 파일의 내용을 붙여 넣으세요.',
+    remove: '지우기',
+    revert: '수정 취소',
+    beside: '스택 파일이 참조하는 env 파일, 컨피그, 시크릿, 마운트할 파일을 같은 경로로 추가하세요.',
+    inFolder: 'env 파일, 컨피그, 시크릿, 마운트할 파일은 {name} 폴더에서 읽어요. 폴더에 없는 파일은 여기서 추가하세요.',
+    tooMany:
+      '{name} 폴더에는 node_modules나 .git 같은 폴더를 빼고도 파일이 {n}개 넘게 있어요. 데이터와 빌드 결과물을 뺀 사본을 여세요.',
+    noCompose: '{name} 폴더에는 Compose 파일도 스택 파일도 없어요. docker compose를 실행하는 폴더를 고르세요.',
     hints: {
       stack: '배포할 스택 파일 열기',
       before: '지금 배포돼 있는 스택 파일 열기',
+      files: '파일 추가하기',
       swarm: 'swarm.json 열기',
       variables: '.env 파일 열기',
     },
@@ -63,7 +92,7 @@ export const rehearsal: typeof en.rehearsal = {
   examples: {
     update: { title: '위험한 업데이트', about: 'API 태스크 두 개가 동시에 재시작돼요' },
     volume: { title: '볼륨 이름 변경', about: '데이터베이스가 기존 데이터를 찾지 못해요' },
-    compose: { title: 'Compose 파일', about: '스웜에 처음으로 배포해요' },
+    compose: { title: 'Compose 프로젝트', about: '스택으로 변환해서 처음 배포해요' },
   },
   startOver: '새로 시작',
   undo: '되돌리기',
@@ -73,12 +102,12 @@ export const rehearsal: typeof en.rehearsal = {
     exampleRemoved: '예제에 들어 있던 운영 중인 버전을 지웠어요.',
   },
   beforeFix: '적용 전 결과:',
+  lackingPasswords: '비밀번호는 저장하지 않아요. 다음에서 {placeholder} 자리에 다시 입력하세요: {names}',
   notKept: '입력한 내용을 브라우저에 다 저장하지 못했어요. 새로고침하면 일부가 사라져요.',
   start: '리허설 시작',
   again: '다시 리허설',
   cancel: '취소',
   empty: {
-    stack: { title: '스택 파일을 넣어 주세요', about: '파일을 붙여 넣거나 열어도 되고, 예제를 골라도 돼요.' },
     swarm: { title: '스웜을 가져오세요', about: '스웜 탭에 있는 명령으로 스웜 정보를 저장할 수 있어요.' },
     ready: { title: '리허설할 준비가 됐어요', about: '리허설 시작 버튼이나 Ctrl+Enter를 누르세요.' },
   },
@@ -104,6 +133,7 @@ export const rehearsal: typeof en.rehearsal = {
   summary: {
     lost: '{services}에 보낸 요청 {asked}개 중 {lost}개가 실패해요.',
     noneLost: '이번 리허설에서 실패한 요청은 없어요.',
+    nextNoneLost: '다음 릴리스에서는 요청 {asked}개가 모두 성공했어요.',
     upAfter: '{n}초 뒤에 모든 서비스가 떠요.',
     notUp: '끝까지 뜨지 않은 서비스가 있어요.',
   },
@@ -111,8 +141,27 @@ export const rehearsal: typeof en.rehearsal = {
     button: '내보내기',
     markdown: { title: '보고서 저장', about: '값을 숨긴 Markdown' },
     json: { title: 'JSON으로 저장', about: '값을 숨긴 스크립트용 데이터' },
+    link: { title: '스택 링크 만들기', about: '다른 사람이 플레이그라운드에서 실행해 볼 수 있어요' },
     file: { title: '스택 파일 저장', about: '값을 숨기지 않은 편집기 내용 그대로' },
   },
+  link: {
+    title: '링크로 공유하기',
+    about:
+      '링크에는 스택 파일의 내용이 모두 들어가지만, 다른 파일이나 변수는 들어가지 않아요. 링크를 열면 지금 고른 엔진으로 매니저 1대와 워커 2대에 배포해요.',
+    tooLarge: '파일이 너무 커요. {n}KB까지 쓸 수 있어요.',
+    longName: '링크에 넣을 스택 이름은 40자까지 쓸 수 있어요. 스웜 탭에서 이름을 줄이세요.',
+    long: '링크가 길어서 채팅이나 메일에서는 잘릴 수 있어요.',
+    link: '링크',
+    markdown: 'README에 넣을 Markdown',
+    text: 'Swarmbox에서 이 스택 실행해 보기',
+  },
+  lab: {
+    open: '실습에서 열기',
+    title: '리허설한 스웜의 {name} 스택',
+    about: '무엇이든 마음껏 해 보세요. 실제 값이 들어 있어서 이 실습은 저장하지 않아요.',
+  },
+  deployment: { title: '배포 과정', about: '서비스마다 언제 무엇이 바뀌는지 보여 줘요' },
+  whatIf: '이미지가 잘못됐거나 노드, 레지스트리에 장애가 났을 때예요',
   changes: {
     title: '변경 사항',
     count: '서비스 {n}개 중 {changed}개',
@@ -146,8 +195,10 @@ export const rehearsal: typeof en.rehearsal = {
     show: '해결 방법',
     rehearsed: '리허설로 확인한 수정안:',
     manual: '아래 내용을 상황에 맞게 고쳐서 파일에 넣으세요.',
-    needsCommand:
-      '아래 내용을 파일에 넣으세요. COMMAND 자리에는 이미지 안에 있는 명령 중 서비스에 문제가 있을 때 실패하는 것을 적으면 돼요.',
+    review: '먼저 내용을 확인하세요. 헬스 체크에 쓰는 명령은 이미지 안에 있어야 해요.',
+    add: '파일에 넣고 리허설',
+    notMerged: '자동으로 넣을 수 없어요. YAML 문법이 맞는지 확인하거나 파일에 직접 넣으세요.',
+    needsCommand: 'COMMAND 자리에는 이미지 안에 있는 명령 중 서비스에 문제가 있을 때 실패하는 것을 적으면 돼요.',
     commands: '스웜에서 이 명령을 실행하세요.',
   },
   copy: '복사',

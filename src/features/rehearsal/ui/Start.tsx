@@ -1,0 +1,52 @@
+import type { JSX } from 'preact';
+import { emptyDraft } from './state/draft.ts';
+import { exampleDrafts } from './state/example-drafts.ts';
+import { asProject } from './state/kinds.ts';
+import { Icon } from '../../../ui/controls/icons.tsx';
+import { useRehearsal } from './context.ts';
+import { OpenButton } from './OpenButton.tsx';
+
+/** What the page shows before it has any file: the ways in, and what follows. */
+export function Start(): JSX.Element {
+  const { session, w } = useRehearsal();
+  const { start: s } = w.project;
+  const paste = (isProject: boolean): void => {
+    const draft = session.draft.value;
+    if (isProject && !draft.compose)
+      session.load(asProject({ ...draft, texts: { 'compose.yaml': '', ...draft.texts } }));
+    if (!isProject && draft.compose) session.load(emptyDraft);
+    session.showTab(isProject ? 'files' : 'stack');
+    setTimeout(() => document.querySelector<HTMLElement>('#input-tab > :not([hidden]) .cm-content')?.focus(), 100);
+  };
+  return (
+    <div class="start">
+      <div class="drop-area">
+        <Icon name="folder" size={32} />
+        <h2>{s.title}</h2>
+        <p>{s.about}</p>
+        <div class="row wrapping">
+          <OpenButton kind="folder" class="btn primary" label={s.folder} />
+          <OpenButton kind="files" class="btn" label={s.files} />
+        </div>
+        <p class="row wrapping">
+          <button type="button" class="line-link" onClick={() => paste(true)}>
+            {s.pasteProject}
+          </button>
+          <button type="button" class="line-link" onClick={() => paste(false)}>
+            {s.pasteStack}
+          </button>
+          <button type="button" class="line-link" onClick={() => session.load(exampleDrafts.compose)}>
+            {s.example}
+          </button>
+        </p>
+      </div>
+      <ol>
+        {Object.values(s.steps).map(({ title, about }) => (
+          <li key={title}>
+            <b>{title}</b> <span>{about}</span>
+          </li>
+        ))}
+      </ol>
+    </div>
+  );
+}

@@ -1,0 +1,126 @@
+import { useState } from 'preact/hooks';
+import type { JSX } from 'preact';
+import type { Change } from '../../../../convert/index.ts';
+import type { Converted } from '../../model/project/convert-project.ts';
+import { needsConversion } from '../state/draft.ts';
+import { lackingPasswords } from '../state/without-passwords.ts';
+import { fill } from '../../../../ui/words/index.ts';
+import { commonWords } from '../../../../ui/words/sections/common.ts';
+import { Icon } from '../../../../ui/controls/icons.tsx';
+import { lazy } from '../../../../ui/controls/lazy.tsx';
+import { saveFile } from '../../../../ui/controls/save-file.ts';
+import { useRehearsal } from '../context.ts';
+import { Folded } from '../parts.tsx';
+import { ChangeList, Registry } from './ChangeList.tsx';
+import { Selection } from './Selection.tsx';
+
+const Guide = lazy(() => import('./Guide.tsx'));
+
+/** What the owner has to answer before the project can be converted and rehearsed. */
+export function Questions(): JSX.Element | null {
+  const { session, w } = useRehearsal();
+  const { conversion, compose } = session.draft.value;
+  if (!conversion || !compose) return null;
+  const { result, survey } = conversion;
+  if (!result.ok) {
+    const { missingFile, message } = result;
+    return (
+      <>
+        <div class="row wrapping next-steps">
+          {missingFile !== undefined && <AddFile path={missingFile} />}
+          {survey.variables.some((name) => message.en.includes(name)) && (
+            <button type="button" class="btn primary" onClick={() => session.showTab('variables')}>
+              {w.project.setVariables}
+            </button>
+          )}
+          {compose.registry !== '' && <Registry />}
+        </div>
+        <Selection />
+      </>
+    );
+  }
+  // An answered decision keeps its place, so that nothing moves under the pointer.
+  const isAsked = ({ decision }: Change): boolean =>
+    decision !== undefined &&
+    (decision.chosen === undefined || decision.id === 'images' || Object.hasOwn(compose.choices, decision.id));
+  const asked = result.changes.filter(isAsked).sort((a, b) => a.decision!.id.localeCompare(b.decision!.id));
+  const others = result.changes.filter((change) => !isAsked(change));
+  return (
+    <>
+      <Selection />
+      <section class="box">
+        <h3 class="vh">{w.project.decisions}</h3>
+        <ChangeList changes={asked} />
+      </section>
+      <Folded {...w.project.otherChanges} count={others.length}>
+        <ChangeList changes={others} />
+      </Folded>
+    </>
+  );
+}
+
+export function AddFile({ path }: { path: string }): JSX.Element {
+  const { session, w } = useRehearsal();
+  return (
+    <button type="button" class="btn primary" onClick={() => session.showFile(path)}>
+      <Icon name="plus" size={14} />
+      {fill(w.project.addFile, { name: path })}
+    </button>
+  );
+}
+
+export function Download({ converted, isNext }: { converted: Converted; isNext: boolean }): JSX.Element {
+  const { session, w } = useRehearsal();
+  const draft = session.draft.value;
+  const save = async (): Promise<void> => {
+    const { archiveOf } = await import('../state/archive.ts');
+    saveFile(`${converted.name}-swarm.zip`, archiveOf(converted.files, session.draft.value.stack), 'application/zip');
+  };
+  return (
+    <button
+      type="button"
+      class={isNext ? 'btn primary' : 'btn'}
+      disabled={needsConversion(draft) || lackingPasswords(draft).length > 0}
+      onClick={() => void save()}
+    >
+      <Icon name="save" size={14} />
+      {w.project.download}
+    </button>
+  );
+}
+
+/** What a finished conversion must say without being asked. */
+export function ConversionNotices({ converted: { replaced, changes } }: { converted: Converted }): JSX.Element {
+  const { session, locale, w } = useRehearsal();
+  const unset = changes.find(({ kind }) => kind === 'unset-variable');
+  return (
+    <>
+      {replaced.length > 0 && <p class="banner warn">{fill(w.project.replaced, { keys: replaced.join(', ') })}</p>}
+      {unset && (
+        <p class="banner warn">
+          <span class="grow">{unset.what[locale]}</span>
+          <button type="button" class="btn s" onClick={() => session.showTab('variables')}>
+            {w.project.setVariables}
+          </button>
+        </p>
+      )}
+    </>
+  );
+}
+
+/** The list of changes and DEPLOY.md. */
+export function ConversionDetails({ converted: { changes, beside } }: { converted: Converted }): JSX.Element {
+  const { locale, w } = useRehearsal();
+  const [hasOpened, setOpened] = useState(false);
+  return (
+    <>
+      <Selection />
+      <Folded {...w.project.changes} count={changes.length}>
+        <ChangeList changes={changes} />
+      </Folded>
+      <Folded {...w.project.guide} onToggle={() => setOpened(true)}>
+        {hasOpened && <Guide text={beside['DEPLOY.md'] ?? ''} t={commonWords[locale]} />}
+      </Folded>
+    </>
+  );
+}

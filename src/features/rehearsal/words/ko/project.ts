@@ -1,0 +1,57 @@
+import type * as en from '../en/project.ts';
+
+export const project: typeof en.project = {
+  start: {
+    title: '앱 폴더로 시작하세요',
+    about: 'Compose 파일이나 스택 파일이 든 폴더를 여기에 끌어다 놓으세요. 파일은 컴퓨터 밖으로 나가지 않아요.',
+    folder: '폴더 선택',
+    files: '파일 선택',
+    pasteProject: 'Compose 파일 붙여 넣기',
+    pasteStack: '스택 파일 붙여 넣기',
+    example: '예제로 해 보기',
+    steps: {
+      convert: { title: '변환', about: 'Compose 프로젝트를 스택으로 바꾸고, 바꾼 곳마다 이유를 알려 줘요.' },
+      rehearse: { title: '리허설', about: '서비스가 잘 뜨는지, 릴리스 중에 실패하는 요청은 없는지 확인해요.' },
+      deploy: { title: '내려받기', about: '스택 파일과 서버에서 실행할 명령을 함께 받아요.' },
+    },
+  },
+  tab: 'Compose 프로젝트',
+  directory: '폴더 이름',
+  directoryHint: '볼륨 이름 앞에 붙어요.',
+  isCompose: 'Compose 파일인가요?',
+  seemsCompose: 'Compose 파일 같아요.',
+  convertIt: '먼저 변환하기',
+  isStack: '이미 스택 파일인가요?',
+  rehearseIt: '변환 없이 리허설하기',
+  convert: '변환',
+  outdated: '변환한 뒤에 프로젝트나 설정이 바뀌었어요.',
+  ready: {
+    title: '변환할 준비가 됐어요',
+    about: '.env처럼 Compose가 읽는 파일이 더 있으면 추가한 다음 변환을 누르세요.',
+  },
+  converting: { title: '변환 중이에요…', about: 'Compose와 같은 방식으로 프로젝트를 읽는 중' },
+  reopen: {
+    title: '{name} 폴더를 다시 여세요',
+    about: '폴더의 파일은 저장하지 않거든요. 결정한 내용과 수정한 내용은 그대로 남아 있어요.',
+  },
+  refused: '아직 변환할 수 없어요',
+  addFile: '{name} 추가',
+  setVariables: '변수 입력',
+  noVariables: 'Compose 파일에는 `.env`에 있는 것 말고 다른 변수가 없어요.',
+  variables:
+    'Compose 파일에서 쓰지만 .env에는 없는 변수예요. 값은 variables.sh에만 들어가고 stack.yml에는 들어가지 않아요.',
+  composeFiles: 'Compose 파일',
+  profiles: '프로필',
+  open: {
+    title: '{n}가지만 정하면 변환이 끝나요',
+    about: '안전한 기본값이 없어서 직접 골라야 해요. 다 고르면 리허설을 시작해요.',
+  },
+  decisions: '정할 것',
+  registry: '레지스트리',
+  useRegistry: '적용',
+  replaced: '다시 변환하면서 직접 고친 곳을 덮어썼어요: {keys}. 그 밖의 수정은 그대로 남아 있어요.',
+  otherChanges: { title: '그 밖의 변경', about: '안전한 기본값을 적용했어요' },
+  changes: { title: '변환하면서 바꾼 것', about: '바꾼 이유를 보고 결정을 바꿀 수 있어요' },
+  guide: { title: 'DEPLOY.md', about: '서버에서 실행할 명령을 순서대로 담았어요' },
+  download: '스택 내려받기(.zip)',
+};
