@@ -172,7 +172,7 @@ test('a Compose file is converted first, and a stack file is rehearsed with the 
 });
 
 test.each([
-  ['lists', 'a: [x, y]', 'a: [x, y, mine]', 'a: [y, z]', { a: ['y', 'mine', 'z'] }, []],
+  ['lists', 'a: [x, w]', 'a: [x, w, mine]', 'a: [w, z]', { a: ['w', 'mine', 'z'] }, []],
   ['the same key', 'a: {b: 1, c: 1}', 'a: {b: 2, c: 2}', 'a: {b: 3, c: 1}', { a: { b: 3, c: 2 } }, ['a.b']],
   ['a removed service', 'a: {b: 1}\nc: 1', 'a: {b: 2}\nc: 1', 'c: 1', { c: 1 }, ['a']],
   ['a changed entry that is gone', 'a: [x]', 'a: [mine]', 'a: [z]', { a: ['z'] }, ['a']],

@@ -21,11 +21,11 @@ const setting =
 
 function masked(text: string, secrets: readonly string[]): string {
   const has = (part: string): boolean => secrets.some((each) => part.includes(each));
-  // The search only returns a value's first word.
+  // The search only returns a value's first word, and none of a block.
   const rest = text
     .replace(privateKey, placeholder)
     .replace(setting, (line, lead: string, _, quote: string, name: string, sign: string, value: string) =>
-      isPassword(name, value) && has(value)
+      isPassword(name, value) && (has(value) || /^[|>]/.test(value))
         ? `${lead}${quote}${name}${sign}${placeholder}${quote}${/\n*$/.exec(value)![0]}`
         : line,
     );
@@ -51,7 +51,6 @@ export function withoutPasswords(draft: Draft): Draft {
   const found = findSecrets([...others, ...files], madeUp);
   const secrets = found.flatMap(({ value }) => value || []).sort((a, b) => b.length - a.length);
   const isSwarmSafe = swarm.length <= longestSwarm && findSecrets([filePassage('', swarm)]).length === 0;
-  if (found.length === 0 && isSwarmSafe && !folder && !compose) return draft;
 
   const mask = (text: string): string => masked(text, secrets);
   /** In such a file, the search takes every line for a secret. */
@@ -60,7 +59,7 @@ export function withoutPasswords(draft: Draft): Draft {
     const line = `${name}=${value}`;
     return [name, mask(line) === line ? value : placeholder];
   });
-  return {
+  const stored = {
     ...draft,
     stack: mask(stack),
     before: mask(before),
@@ -73,6 +72,7 @@ export function withoutPasswords(draft: Draft): Draft {
     compose: compose && { ...compose, base: mask(compose.base) },
     conversion: undefined,
   };
+  return isSwarmSafe && !folder && !compose && lackingPasswords(stored).length === 0 ? draft : stored;
 }
 
 /** The names of the files and variables in which a placeholder is still waiting for its password. */
