@@ -94,6 +94,7 @@ test('a Compose folder is converted, fixed, opened in a lab and downloaded', asy
   await page.keyboard.press('Enter');
   await page.getByRole('button', { name: w.fix.add }).click(whileRehearsing);
   await expect(page.getByText(/In the next release, none of \d+ requests failed/)).toBeVisible(whileRehearsing);
+  await expect(page.locator('.compared')).toHaveAttribute('data-verdict', 'same');
   await page.getByRole('heading', { name: w.project.guide.title }).click();
   await expect(page.locator('.deploy-guide')).toContainText('docker login ghcr.io');
 

@@ -1,3 +1,4 @@
+import { compare, type Comparison } from '../../../convert/compare/index.ts';
 import { TwinError, type TwinFault } from '../../../twin/index.ts';
 import { LimitError } from './limits.ts';
 import { convertProject, type ConvertAnswer, type ConvertTask } from './project/convert-project.ts';
@@ -37,16 +38,27 @@ export type Answer =
   | { readonly limit: Text }
   | Reports;
 
+/** A conversion's answer. If no decision is open, the comparison follows. */
+export type ConverterAnswer = ConvertAnswer | { readonly comparison: Comparison };
+
 /** Workers have it, but pages don't. */
 declare const FileReaderSync: new () => { readAsArrayBuffer(blob: Blob): ArrayBuffer };
 
 const readBlob: ReadBlob = (blob) => new Uint8Array(new FileReaderSync().readAsArrayBuffer(blob));
 
-const answer = (message: Answer | ConvertAnswer): void => postMessage(message);
+const answer = (message: Answer | ConverterAnswer): void => postMessage(message);
+
+async function convertAndCompare(task: ConvertTask): Promise<void> {
+  const { answer: converted, folder, options } = convertProject(task, readBlob);
+  const { result } = converted;
+  answer(converted);
+  if (result.ok && result.open.length === 0)
+    answer({ comparison: await compare(folder, options, result, task.engine) });
+}
 
 addEventListener('message', ({ data }: MessageEvent<Task | ConvertTask | { readonly run: Trial }>) => {
   if ('run' in data) return void runTrial(data.run).then((result) => postMessage(result), reportError);
-  if ('project' in data) return answer(convertProject(data, readBlob).answer);
+  if ('project' in data) return void convertAndCompare(data).catch(reportError);
   const { files, beside = {}, opened, before, beforeBeside = {}, ...input } = data;
   const stacks = {
     stack: { files, beside: besideIn({ texts: beside, opened }, readBlob) },

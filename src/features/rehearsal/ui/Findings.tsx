@@ -146,7 +146,7 @@ function Item({ rehearsal, similar }: { rehearsal: Rehearsal; similar: readonly 
 function Remedy({ kind, fix, suggestion }: Finding): JSX.Element | null {
   const { locale, w } = useRehearsal();
   const { lines, commands = [] } = suggestion ?? {};
-  const isAboutRelease = kind === 'gap' || kind === 'too-early';
+  const isAboutRelease = ['gap', 'too-early', 'lost-requests'].includes(kind);
   if (!fix && !suggestion) return null;
   return (
     <div class="remedy">

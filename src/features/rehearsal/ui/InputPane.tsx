@@ -92,7 +92,6 @@ export function InputPane({ isKept }: { isKept: boolean }): JSX.Element {
         <button type="button" class="btn quiet s" onClick={() => load(emptyDraft)}>
           {w.startOver}
         </button>
-        <span class="grow" />
         <RehearseButton />
       </div>
     </section>
@@ -141,7 +140,7 @@ function RehearseButton(): JSX.Element {
       aria-keyshortcuts="Control+Enter Meta+Enter"
       onClick={() => session.rehearse()}
     >
-      {converts ? w.project.convert : hasRun ? w.again : w.start}
+      {converts ? w.project.convert : w.start}
     </button>
   );
 }

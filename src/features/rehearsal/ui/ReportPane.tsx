@@ -9,7 +9,7 @@ import { fill } from '../../../ui/words/index.ts';
 import { Icon } from '../../../ui/controls/icons.tsx';
 import { Changes } from './Changes.tsx';
 import { useRehearsal } from './context.ts';
-import { ConversionDetails, ConversionNotices, Questions } from './conversion/Conversion.tsx';
+import { Compared, ConversionDetails, ConversionNotices, Questions } from './conversion/Conversion.tsx';
 import { Caused, FindingList } from './Findings.tsx';
 import { OpeningStatus } from './OpenButton.tsx';
 import { Folded, LineLink } from './parts.tsx';
@@ -27,6 +27,9 @@ export function ReportPane(): JSX.Element {
   const report = attempt || isConverting ? undefined : session.report.value;
   const outdated = isConverting ? undefined : session.outdated.value;
   const converted = finishedConversion(draft);
+  const comparison = session.comparison.value;
+  // A rehearsal can't see that the stack differs from the project, so that comes before its verdict.
+  const isFaulty = converted !== undefined && typeof comparison === 'object' && comparison.verdict === 'fault';
   const lacking = lackingPasswords(draft);
   const isEmpty = /^(stack|files)$/.test(missingInput(draft) ?? '') && !attempt && !report;
   const pane = useRef<HTMLElement>(null);
@@ -66,10 +69,12 @@ export function ReportPane(): JSX.Element {
         <Start />
       ) : (
         <div class="results" data-outdated={outdated !== undefined}>
+          {isFaulty && <Compared />}
           <Verdict report={report} />
           {!converted && <Questions />}
           {!converted && attempt?.changes && attempt.changes.length > 0 && <Changes changes={attempt.changes} />}
           {report && <Caused rehearsal={report.rehearsal} />}
+          {converted && !isFaulty && <Compared />}
           {converted && <ConversionDetails converted={converted} />}
           {report && <Details rehearsal={report.rehearsal} />}
         </div>

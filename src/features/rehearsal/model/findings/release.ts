@@ -8,7 +8,7 @@ import { guessAt } from './guessed-variables.ts';
 import { guessAboutStart, isStandIn } from './guesses.ts';
 import { healthCheckFor } from './health-check.ts';
 import { canOverlap, hasHealthCheck, hasReservations, isSingle, isStartFirst, mayBeDatabase } from './services.ts';
-import { runsOnce, seemsStateful, tcpPorts, writesData } from './services.ts';
+import { runsOnce, seemsStateful, shareNetwork, tcpPorts, writesData } from './services.ts';
 
 /* Findings about what happens while services are updated: downtime, failed requests, and jobs that run again. */
 
@@ -160,6 +160,18 @@ function downtime(context: Context, outcome: ReleaseOutcome): Explanation {
   };
 }
 
+const passedOn: Text = {
+  ko: '요청을 {backend|으로/로} 전달한다면, 헬스 체크가 없는 {backend}의 새 태스크가 준비되기 전에 요청을 받기 때문일 수 있어요.',
+  en: "If it passes them on to {backend}, the cause may be there: without a health check, its new tasks get requests before they're ready.",
+};
+
+/** A service that a proxy can reach, and that the next release replaces without a health check. One that stops first has its own finding. */
+const uncheckedBackendOf = (context: Context, proxy: string): string | undefined =>
+  context.facts.release?.updated?.find((other) => {
+    const content = contentFor(context, other);
+    return other !== proxy && isStartFirst(content) && !hasHealthCheck(content) && shareNetwork(context, proxy, other);
+  });
+
 /** Requests that fail although a task is ready all the time. */
 function failedRequests(context: Context, outcome: ReleaseOutcome): Explanation {
   const { service, availability, running } = outcome;
@@ -190,11 +202,15 @@ function failedRequests(context: Context, outcome: ReleaseOutcome): Explanation 
       ko: '{service}의 태스크가 계속 실행 중인데도 릴리스 도중에 일부 요청이 실패해요.',
       en: 'Some requests to {service} fail during the release, although it always has a running task.',
     });
+    const backend = uncheckedBackendOf(context, service);
     return {
       kind: 'lost-requests',
       weight: 'serious',
       ...at(context, service, 'healthcheck'),
-      what,
+      what: joined(what, backend !== undefined && say(passedOn, { backend })),
+      ...(backend !== undefined && {
+        suggestion: linesFor(backend, { healthcheck: healthCheckFor(context, backend) }),
+      }),
       lesson,
     };
   }

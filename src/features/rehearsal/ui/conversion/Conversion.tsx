@@ -1,6 +1,7 @@
 import { useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import type { Change } from '../../../../convert/index.ts';
+import { refusalWords } from '../../../../convert/words/refusals.ts';
 import type { Converted } from '../../model/project/convert-project.ts';
 import { needsConversion } from '../state/draft.ts';
 import { lackingPasswords } from '../state/without-passwords.ts';
@@ -33,7 +34,7 @@ export function Questions(): JSX.Element | null {
               {w.project.setVariables}
             </button>
           )}
-          {compose.registry !== '' && <Registry />}
+          {message.en === refusalWords.registry.en && <Registry />}
         </div>
         <Selection />
       </>
@@ -105,6 +106,24 @@ export function ConversionNotices({ converted: { replaced, changes } }: { conver
         </p>
       )}
     </>
+  );
+}
+
+/** Whether the stack, as the converter wrote it, gives each container what Compose does. */
+export function Compared(): JSX.Element {
+  const { session, locale, w } = useRehearsal();
+  const comparison = session.comparison.value;
+  const { verdict, text } =
+    typeof comparison === 'object'
+      ? { verdict: comparison.verdict, text: comparison.summary[locale] }
+      : { verdict: comparison ?? 'running', text: comparison ? w.project.notCompared : w.project.comparing };
+  return (
+    <p class="compared" data-verdict={verdict} role="status">
+      <Icon name={verdict === 'same' ? 'check' : verdict === 'running' ? 'clock' : 'faults'} size={16} />
+      <span>
+        <b>{w.project.compared}</b> {text}
+      </span>
+    </p>
   );
 }
 

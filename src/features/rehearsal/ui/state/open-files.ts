@@ -94,12 +94,18 @@ export async function textAt({ texts, folder }: Draft, path: string): Promise<st
 /** A draft for other files, on the same swarm. */
 const fresh = ({ target, nodes, swarm, engine }: Draft): Draft => ({ ...emptyDraft, target, nodes, swarm, engine });
 
-/** The same folder again keeps the decisions and the edits of the stack file. */
+/** The same folder again keeps a project's decisions, and the edits of its converted stack file. */
 export async function withFolder(draft: Draft, folder: OpenedFolder): Promise<Draft> {
   if (draft.folder?.name === folder.name) {
     // Unless a reload has only lost the folder, its files are newer than their edited copies.
     const isNewer = (path: string): boolean => draft.folder?.opened !== undefined && Object.hasOwn(folder.opened, path);
-    return { ...draft, folder, texts: Object.fromEntries(Object.entries(draft.texts).filter(([at]) => !isNewer(at))) };
+    const again = {
+      ...draft,
+      folder,
+      texts: Object.fromEntries(Object.entries(draft.texts).filter(([at]) => !isNewer(at))),
+    };
+    const { compose, fileName } = draft;
+    return !compose && isNewer(fileName) ? asStack(again, fileName, await textAt(again, fileName)) : again;
   }
   const next = { ...fresh(draft), folder };
   const paths = Object.keys(folder.opened);

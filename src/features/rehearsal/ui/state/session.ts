@@ -1,8 +1,9 @@
 import { batch, computed, signal } from '@preact/signals';
 import type { Fix, ServiceChange, Text } from '../../model/index.ts';
+import type { Comparison } from '../../../../convert/compare/index.ts';
 import type { Language } from '../../../../i18n/text.ts';
 import type { ConvertAnswer, ConvertTask } from '../../model/project/convert-project.ts';
-import type { Answer, Task } from '../../model/worker.ts';
+import type { Answer, ConverterAnswer, Task } from '../../model/worker.ts';
 import type { TwinFault } from '../../../../twin/index.ts';
 import { differenceOf, emptyDraft, finishedConversion, hasLeftoverExample, isBlank, missingInput } from './draft.ts';
 import { needsConversion, projectOf, taskOf, type Compose, type Draft } from './draft.ts';
@@ -14,7 +15,7 @@ import type { KeptRehearsal, Report } from './saved-draft.ts';
 /** Starts a task in a worker, and returns a function that ends it. */
 export type StartWorker = (
   task: Task | ConvertTask,
-  onAnswer: (answer: Answer | ConvertAnswer) => void,
+  onAnswer: (answer: Answer | ConverterAnswer) => void,
   onError: () => void,
 ) => () => void;
 
@@ -40,6 +41,8 @@ export class RehearsalSession {
   readonly draft = signal<Draft>(emptyDraft);
   /** Undefined unless a conversion is running, or its worker has failed. */
   readonly converting = signal<'running' | 'crashed' | undefined>(undefined);
+  /** That of the draft's conversion with its project; undefined until it's known. */
+  readonly comparison = signal<Comparison | 'crashed' | undefined>(undefined);
   readonly report = signal<Report | undefined>(undefined);
   readonly attempt = signal<Attempt | undefined>(undefined);
   readonly undoable = signal<Undoable | undefined>(undefined);
@@ -98,9 +101,10 @@ export class RehearsalSession {
     const old = this.draft.value;
     const change = draft.stack === old.stack ? {} : { stack: draft.stack, fileName: draft.fileName };
     batch(() => {
-      this.#replace('replaced', hasLeftoverExample(draft) ? withoutExample(draft, change) : draft);
+      const next = hasLeftoverExample(draft) ? withoutExample(draft, change) : draft;
+      this.#replace('replaced', { ...next, conversion: undefined });
       // There's nothing to bring back to an empty page.
-      if (old === emptyDraft) this.undoable.value = undefined;
+      if (differenceOf(taskOf(old), taskOf(emptyDraft)) === undefined) this.undoable.value = undefined;
       if (!draft.compose !== !old.compose) this.tab.value = draft.compose ? 'files' : 'stack';
       this.#stopAll();
       this.#show(undefined);
@@ -129,15 +133,21 @@ export class RehearsalSession {
   undo(): void {
     const before = this.undoable.value;
     if (!before) return;
+    const { compose, conversion } = this.draft.value;
+    // Another conversion's comparison is gone, so it's made again.
+    const isSame = before.draft.conversion === conversion && !this.converting.value;
+    const { draft, report } =
+      isSame || !before.draft.compose
+        ? before
+        : { draft: { ...before.draft, conversion: undefined }, report: undefined };
     batch(() => {
-      if (before.draft.conversion !== this.draft.value.conversion || !before.draft.conversion) this.#stopAll();
-      else this.#stop();
+      if (isSame) this.#stop();
+      else this.#stopAll();
+      if (!draft.compose !== !compose) this.tab.value = draft.compose ? 'files' : 'stack';
       this.undoable.value = undefined;
-      if (!before.draft.compose !== !this.draft.value.compose)
-        this.tab.value = before.draft.compose ? 'files' : 'stack';
-      this.draft.value = before.draft;
-      this.#show(before.report);
-      if (!before.report) this.#start();
+      this.draft.value = draft;
+      this.#show(report);
+      if (!report) this.#start();
     });
   }
 
@@ -197,9 +207,10 @@ export class RehearsalSession {
     const draft = this.draft.value;
     if (missingInput(draft)) return;
     // What a refusal is about may have been corrected in the stack file.
-    if (needsConversion(draft) || draft.conversion?.result.ok === false || isBlank(draft.stack)) return this.#convert();
-    if (this.converting.value) this.#stopAll();
-    this.#rehearse();
+    const isPending =
+      this.converting.value !== undefined || draft.conversion?.result.ok === false || isBlank(draft.stack);
+    if (draft.compose && (isPending || needsConversion(draft))) this.#convert();
+    else this.#rehearse();
   }
 
   #convert(): void {
@@ -209,19 +220,22 @@ export class RehearsalSession {
       const draft = this.draft.value;
       // What was typed in the meantime has to be carried over too.
       if (draft.stack !== edited) return this.#convert();
-      this.#stopAll();
+      this.converting.value = undefined;
       const made = result.ok && { stack: result.stack, compose: { ...draft.compose!, base: result.base } };
       this.draft.value = { ...draft, ...made, conversion: { result, survey, project, engine } };
       this.#show(undefined);
       this.#rehearse();
     };
     this.#stopAll();
-    this.attempt.value = undefined;
+    this.attempt.value = this.comparison.value = undefined;
     this.converting.value = 'running';
     this.#stopConverter = this.#startWorker(
-      { project, base: compose!.base, edited },
-      (answer) => batch(() => receive(answer as ConvertAnswer)),
-      () => (this.converting.value = 'crashed'),
+      { project, engine, base: compose!.base, edited },
+      (answer) => {
+        if ('comparison' in answer) this.comparison.value = answer.comparison;
+        else batch(() => receive(answer as ConvertAnswer));
+      },
+      () => ((this.converting.value ? this.converting : this.comparison).value = 'crashed'),
     );
   }
 
