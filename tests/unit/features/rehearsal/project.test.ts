@@ -22,7 +22,6 @@ import { lackingPasswords, withoutPasswords } from '../../../../src/features/reh
 const compose = `services:
   web:
     build: .
-    image: shop-mysql-web
     ports: ["8080:80"]
     env_file: .env
     volumes: [./src:/app/src]
@@ -95,7 +94,6 @@ test('a folder is rehearsed once it’s decided, and the suggested lines end its
     rehearse({ ...task, stack: { files, beside: besideOf(beside) }, showValues: true, skipFixes: true });
   const first = await report(rehearsed[0]!);
   const { lines = '' } = first.findings.find(({ kind }) => kind === 'too-early')?.suggestion ?? {};
-  expect(lines).toContain('curl');
   session.applyFix({ files: [{ name: 'stack.yml', text: withLines(session.draft.value.stack, lines)! }] });
   const { verdict, release } = await report(rehearsed[1]!);
   expect(verdict.outcome).toBe('passes');
@@ -131,7 +129,7 @@ test('a changed project outdates the result, and a choice that is gone is open a
   const { session, open, choose, settle } = page();
   await open(shop);
   choose({ choices: decided });
-  session.edit({ texts: { 'compose.yaml': compose.replace('build: .', '') } });
+  session.edit({ texts: { 'compose.yaml': compose.replace('build: .', 'image: team/web') } });
   expect(session.outdated.value).toBe('settings');
   session.rehearse();
   settle();

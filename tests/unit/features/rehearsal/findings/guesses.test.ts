@@ -26,7 +26,8 @@ test.each([
   ['TAG', 'image: "acme/app:<1|${TAG}>"', { variables: { TAG: '' } }, ''],
 ])('a guess only warns, and stating %s settles it', async (option, service, stated, volume) => {
   const { verdict, findings } = await rehearsed(service, {}, volume);
-  expect(verdict.outcome).toBe('warns');
+  // Docker refuses an image without its tag, so nothing was tried.
+  expect(verdict.outcome).toBe(option === 'TAG' ? 'unchecked' : 'warns');
   expect(findings[0]?.guess?.en).toContain(option);
   expect((await rehearsed(service, stated, volume)).verdict.outcome).toBe('fails');
 });
