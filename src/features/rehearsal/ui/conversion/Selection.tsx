@@ -34,11 +34,18 @@ export function Selection(): JSX.Element | null {
   const { session, w } = useRehearsal();
   const draft = session.draft.value;
   const { files, profiles } = draft.compose!;
-  const { composeFiles = [], profiles: named = [], activeProfiles = [] } = draft.conversion?.survey ?? {};
-  const used = files.length > 0 ? files : composeFiles;
-  const candidates = [...new Set([...composeCandidates(draft), ...used])];
+  const {
+    composeFiles = [],
+    filesRead = [],
+    profiles: named = [],
+    activeProfiles = [],
+  } = draft.conversion?.survey ?? {};
+  const likely = composeCandidates(draft);
+  const found = composeFiles.length > 0 ? composeFiles : filesRead.filter((path) => likely.includes(path));
+  const used = files.length > 0 ? files : found;
+  const candidates = [...new Set([...likely, ...used])];
   const allProfiles = [...new Set([...named, ...profiles])];
-  const offersFiles = candidates.length > 1 || (candidates.length > 0 && composeFiles.length === 0);
+  const offersFiles = candidates.length > 1 || (candidates.length > 0 && found.length === 0);
   if (!offersFiles && allProfiles.length === 0) return null;
   return (
     <div class="box selection">

@@ -94,8 +94,17 @@ export async function textAt({ texts, folder }: Draft, path: string): Promise<st
 /** A draft for other files, on the same swarm. */
 const fresh = ({ target, nodes, swarm, engine }: Draft): Draft => ({ ...emptyDraft, target, nodes, swarm, engine });
 
+/** A browser asks the disk about each file when it's first sent to a worker. Done all at once, that freezes the page. */
+async function lookUpSizes({ opened }: OpenedFolder): Promise<void> {
+  for (const [i, file] of Object.values(opened).entries()) {
+    void file?.size;
+    if (i % 200 === 199) await new Promise((done) => setTimeout(done));
+  }
+}
+
 /** The same folder again keeps a project's decisions, and the edits of its converted stack file. */
 export async function withFolder(draft: Draft, folder: OpenedFolder): Promise<Draft> {
+  await lookUpSizes(folder);
   if (draft.folder?.name === folder.name) {
     // Unless a reload has only lost the folder, its files are newer than their edited copies.
     const isNewer = (path: string): boolean => draft.folder?.opened !== undefined && Object.hasOwn(folder.opened, path);

@@ -55,5 +55,5 @@ export const project = {
   otherChanges: { title: 'Other changes', about: 'These have safe defaults' },
   changes: { title: 'What the conversion changed', about: 'Each change with its reason, and your decisions' },
   guide: { title: 'DEPLOY.md', about: 'The commands for your servers, in order' },
-  download: 'Download the stack (.zip)',
+  download: 'Download (.zip)',
 };

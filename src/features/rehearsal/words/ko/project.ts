@@ -56,5 +56,5 @@ export const project: typeof en.project = {
   otherChanges: { title: '그 밖의 변경', about: '안전한 기본값을 적용했어요' },
   changes: { title: '변환하면서 바꾼 것', about: '바꾼 이유를 보고 결정을 바꿀 수 있어요' },
   guide: { title: 'DEPLOY.md', about: '서버에서 실행할 명령을 순서대로 담았어요' },
-  download: '스택 내려받기(.zip)',
+  download: '내려받기(.zip)',
 };
