@@ -70,7 +70,12 @@ export async function droppedFolder(dropped: readonly FileSystemEntry[]): Promis
   await (root ? walk(root, '') : add(dropped, ''));
   const fileOf = (entry: FileSystemEntry | null): Promise<File | null> =>
     new Promise((done) => (entry ? (entry as FileSystemFileEntry).file(done, () => done(null)) : done(null)));
-  const files = await Promise.all([...found].map(async ([path, entry]) => [path, await fileOf(entry)] as const));
+  const files: (readonly [string, File | null])[] = [];
+  // Thousands of requests at once would freeze the page.
+  for (const waiting = [...found]; waiting.length > 0;) {
+    const batch = waiting.splice(0, 100).map(async ([path, entry]) => [path, await fileOf(entry)] as const);
+    files.push(...(await Promise.all(batch)));
+  }
   return { name, opened: Object.fromEntries(files) };
 }
 
@@ -94,17 +99,8 @@ export async function textAt({ texts, folder }: Draft, path: string): Promise<st
 /** A draft for other files, on the same swarm. */
 const fresh = ({ target, nodes, swarm, engine }: Draft): Draft => ({ ...emptyDraft, target, nodes, swarm, engine });
 
-/** A browser asks the disk about each file when it's first sent to a worker. Done all at once, that freezes the page. */
-async function lookUpSizes({ opened }: OpenedFolder): Promise<void> {
-  for (const [i, file] of Object.values(opened).entries()) {
-    void file?.size;
-    if (i % 200 === 199) await new Promise((done) => setTimeout(done));
-  }
-}
-
 /** The same folder again keeps a project's decisions, and the edits of its converted stack file. */
 export async function withFolder(draft: Draft, folder: OpenedFolder): Promise<Draft> {
-  await lookUpSizes(folder);
   if (draft.folder?.name === folder.name) {
     // Unless a reload has only lost the folder, its files are newer than their edited copies.
     const isNewer = (path: string): boolean => draft.folder?.opened !== undefined && Object.hasOwn(folder.opened, path);
