@@ -18,7 +18,7 @@ export default {
         'src/ui/offline/worker/index.ts', // bundled by src/publish/astro/write-toolkit.ts
         'src/course/bundle/packaged-course.ts', // put in place by scripts/build/compile.ts
         'src/{site/render/entry.ts,site/ContentPage.astro,publish/astro/dev-site.ts}', // given to Astro by src/publish/astro/integration.ts
-        'scripts/{start,build/astro,setup/node-version}.mjs',
+        'scripts/{start,build/astro}.mjs',
         'scripts/build/recording-worker.ts', // started by recording-thread.ts
         'scripts/{size/main,stacks/main,test/coverage}.ts',
         'scripts/generate/{daily-schedule,image-table,emulated-doc,schemas,screenshots,power-cut-animation,real-options}.ts',
@@ -46,7 +46,6 @@ export default {
       ],
     },
   },
-  ignoreWorkspaces: ['scripts/node'], // brings programs, no code
   ignoreDependencies: [
     '@astrojs/check', // behind scripts/build/astro.mjs check
     'scorm-again', // served to the browser by tests/e2e/embed/scorm.test.ts

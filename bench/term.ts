@@ -26,7 +26,7 @@ import { median } from './measure.ts';
 const [sizes, rounds] = [[20, 200], 9] as const;
 const lessons = course.lessons.slice(0, 24);
 const folder = mkdtempSync(join(tmpdir(), 'swarmbox-bench-'));
-const database = await openSqlite(join(folder, 'class.db'));
+const database = openSqlite(join(folder, 'class.db'));
 const classes = new Classes(database, Date.now, { findLesson: lessonFinder() });
 
 /** Solves every step. Opening a page replays none of these labs, so random text of their usual size stands in for them. */

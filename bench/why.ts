@@ -1,5 +1,5 @@
 /*
- * `npx node --expose-gc bench/why.ts` measures what asking "Why?" costs. With the path of another checkout, it compares
+ * `node --expose-gc bench/why.ts` measures what asking "Why?" costs. With the path of another checkout, it compares
  * labs in which nobody asks instead. All times are CPU time of the main thread, so a busy machine matters less.
  */
 import { resolve } from 'node:path';

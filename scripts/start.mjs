@@ -1,6 +1,5 @@
 /* `npm start`: builds the site if the build is missing or older than its sources, then serves it as `swarmbox` does.
  */
-import './setup/node-version.mjs';
 import { buildSite } from './build/site.mjs';
 
 await buildSite();

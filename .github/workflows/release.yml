@@ -20,7 +20,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
       - run: npm ci --no-audit --no-fund
       - run: .ci/release "$GITHUB_REF_NAME" "$RUNNER_TEMP/release"
       - uses: actions/upload-artifact@v7

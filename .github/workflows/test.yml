@@ -19,9 +19,9 @@ jobs:
   test:
     runs-on: ubuntu-latest
     timeout-minutes: ${{ inputs.full && 240 || 60 }}
-    # .ci/install needs Debian and root. The package is tested on this Node, the oldest that it supports.
+    # .ci/install needs Debian and root.
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       options: --init --shm-size=2g
     defaults:
       run:

@@ -1,5 +1,4 @@
 /* Astro's command line, without its telemetry and update check: node scripts/build/astro.mjs dev|build|check|preview */
-import '../setup/node-version.mjs';
 
 process.env.ASTRO_TELEMETRY_DISABLED = '1';
 process.env.ASTRO_DISABLE_UPDATE_CHECK = 'true';

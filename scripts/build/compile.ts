@@ -33,7 +33,7 @@ await build({
   platform: 'node',
   // The `main` of jsonc-parser is a UMD module, whose `require` calls can't be bundled.
   resolve: { alias: { 'jsonc-parser': 'jsonc-parser/lib/esm/main.js' } },
-  transform: { target: 'node20' },
+  transform: { target: 'node26' },
   output: {
     dir: 'lib/esm',
     // Keep all files in one folder, as deep as src/bin: the tools find other files by relative paths.

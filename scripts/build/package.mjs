@@ -1,5 +1,4 @@
 /* `npm pack`: makes what the package holds, dist/ and lib/. */
-import '../setup/node-version.mjs';
 import { buildSite } from './site.mjs';
 
 // Print to standard error: `npm pack --json` writes its result to standard output.

@@ -1,5 +1,4 @@
 /* `node scripts/build/site.mjs [--force]`: builds our site into dist/. Without the flag, only if it's out of date. */
-import '../setup/node-version.mjs';
 import { enableCompileCache } from 'node:module';
 
 /** Ends the program with a message if the build fails. */

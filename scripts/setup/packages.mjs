@@ -1,7 +1,8 @@
 /*
  * Runs before `npm start` and others: installs packages that are missing or differ from package-lock.json, as in a new
- * clone or after `git pull`. Any Node can run this file, because the project's own may not be installed yet.
+ * clone or after `git pull`.
  */
+import './node-version.mjs';
 import { execSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 
@@ -16,12 +17,12 @@ function versionIn(folder) {
   }
 }
 
-/** Whether an optional package, such as Node or a bundler, is made for this machine. */
+/** Whether an optional package, such as a bundler, is made for this machine. */
 const isForThisMachine = ({ os, cpu, libc }) =>
   [os].flat().includes(process.platform) && [cpu].flat().includes(process.arch) && libc === undefined;
 
 const isCurrent = ([folder, entry]) => {
-  if (!folder.startsWith('node_modules/') || entry.link) return true;
+  if (!folder.startsWith('node_modules/')) return true;
   const version = versionIn(folder);
   return version === undefined ? entry.optional && !isForThisMachine(entry) : version === entry.version;
 };

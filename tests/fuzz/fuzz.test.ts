@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, describe, expect, it } from 'vitest';
 import type { ServiceMode } from '../../src/emulator/api/index.ts';
 import { checkPipelines } from './host/pipelines.ts';

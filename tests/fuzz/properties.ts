@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { checkRequests, requestsWithMistakes } from './client/requests.ts';
 import { checkComposeFiles, files } from './client/compose.ts';
 import { lines, checkLines } from './client/lines.ts';
@@ -18,7 +18,7 @@ import { checkRollout, rollout } from './swarm/rollout.ts';
 interface FuzzProperty {
   readonly description: string;
   readonly runs: number;
-  readonly property: fc.IRawProperty<unknown>;
+  readonly property: fc.Property<unknown>;
 }
 
 /** With this seed, the tests try the same cases in every run. `node tests/fuzz/run.ts` tries new ones. */
@@ -36,8 +36,8 @@ export const properties: Readonly<Record<string, FuzzProperty>> = {
   swarm: {
     description: 'a swarm never breaks its invariants, and settles once its faults have ended',
     runs: 160,
-    property: fc.property(scenario(40, 90), disturbedUpdate, (...both) => {
-      for (const what of both) runScenario(count(what));
+    property: fc.property(scenario(40, 90), disturbedUpdate, (any, update) => {
+      for (const what of [any, update]) runScenario(count(what));
     }),
   },
   rollout: {
@@ -63,7 +63,7 @@ export const properties: Readonly<Record<string, FuzzProperty>> = {
   compose: {
     description: 'a Compose file is accepted or refused with an error message of Docker',
     runs: 20,
-    property: fc.asyncProperty(files, async (what) => checkComposeFiles(count(what))),
+    property: fc.property(files, async (what) => checkComposeFiles(count(what))),
   },
   yaml: {
     description:
@@ -75,27 +75,27 @@ export const properties: Readonly<Record<string, FuzzProperty>> = {
     description:
       'every docker command ends with a status and messages of Docker, and the engine still works afterwards',
     runs: 45,
-    property: fc.asyncProperty(lines, async (what) => checkLines(count(what))),
+    property: fc.property(lines, async (what) => checkLines(count(what))),
   },
   bodies: {
     description: 'every API request gets a status and, if refused, an error message of Docker',
     runs: 150,
-    property: fc.asyncProperty(requestsWithMistakes, async (what) => checkRequests(count(what))),
+    property: fc.property(requestsWithMistakes, async (what) => checkRequests(count(what))),
   },
   pipes: {
     description: 'every pipeline ends without an internal error, and leaves no process running',
     runs: 30,
-    property: fc.asyncProperty(pipelines, async (what) => checkPipelines(count(what))),
+    property: fc.property(pipelines, async (what) => checkPipelines(count(what))),
   },
   values: {
     description:
       'every path, mount, name, pattern and number is taken or refused, in time and without an internal error',
     runs: 12,
-    property: fc.asyncProperty(values, async (what) => checkValues(count(what))),
+    property: fc.property(values, async (what) => checkValues(count(what))),
   },
   lab: {
     description: 'a script replays to the same output and views, whatever the size of the time slices',
     runs: 5,
-    property: fc.asyncProperty(labScript, async (what) => checkReplay(count(what))),
+    property: fc.property(labScript, async (what) => checkReplay(count(what))),
   },
 };

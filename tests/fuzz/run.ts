@@ -1,7 +1,8 @@
 import '../support/preload.ts';
 import { createHash } from 'node:crypto';
 import { parseArgs } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
+import { check } from './check.ts';
 import { properties } from './properties.ts';
 
 /*
@@ -32,7 +33,7 @@ for (const [name, { property }] of chosen) {
   const began = Date.now();
   for (let runs = 0, failed = false; !failed && (runs === 0 || Date.now() - began < share);) {
     const seed = values.seed === undefined ? seedAfter(runs) : Number(values.seed);
-    const details: fc.RunDetails<unknown> = await fc.check(property, {
+    const details = await check(property, {
       seed,
       ...(values.path === undefined ? {} : { path: values.path }),
       numRuns: values.seed === undefined ? 100 : 1000,

@@ -193,7 +193,6 @@ it('embeds a lesson with its text, in a page and in a SCORM package', { tags: 'f
 it('teaches it to a class', { tags: 'full' }, async () => {
   const w = classWords.en;
   const options = ['class', '--course', 'kurs', '--host', '127.0.0.1', '--port', '0'];
-  // The class server needs a newer Node than the machine may have.
   const said = await user.serve(
     process.execPath,
     [`node_modules/${packageName()}/scripts/swarmbox.mjs`, ...options],

@@ -1,5 +1,5 @@
 import { cpSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
-import { basename, dirname, join, relative, resolve } from 'node:path';
+import { basename, join, relative, resolve } from 'node:path';
 import { afterAll, beforeAll, describe, expect, inject, it } from 'vitest';
 import { missing } from '../support/missing.ts';
 import { createLab } from '../../src/library/index.ts';
@@ -15,7 +15,6 @@ import { User } from './user.ts';
  *   sh            in the project
  *   sh clone      in the clone
  *   sh lab        on the first host of a lab
- *   sh Node 22    in the project, on a newer Node than the machine may have
  *   sh git …      in git.test.ts
  *   js            a file of the project, named in its first line; it runs as soon as it is there
  *   … file=PATH   a file of the tutorial's course, which is saved in the project
@@ -106,8 +105,6 @@ describe('what the pages say', () => {
       else if (language === 'js' && where === '') await runProgram(block);
       else if (where === 'lab') await typeIntoLab(text);
       else if (where === 'clone') running.push(...(await typeLines(text, clone, {})));
-      else if (where === 'Node 22')
-        running.push(...(await typeLines(text, user.folder, { PATH: `${dirname(process.execPath)}:${user.path}` })));
       else if (where === '') running.push(...(await typeLines(text, user.folder, {})));
       else throw new Error(`${place}: "${where}" is no place to run it`);
     }

@@ -1,7 +1,7 @@
 // @module-tag full
 import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
-import { delimiter, dirname, join } from 'node:path';
+import { delimiter, join } from 'node:path';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { blocksOf } from './blocks.ts';
 import { freePort } from '../../scripts/browser/free-port.ts';
@@ -58,8 +58,7 @@ it.each(tried)('installs from a git address with $name', async ({ name, text }) 
       const { status, stderr } = user.run('npm', ['install', '--prefix', home, from]);
       expect(status, stderr).toBe(0);
     }
-    // Newer package managers need a newer Node than this machine may have.
-    const places = from === undefined ? [] : [join(home, 'node_modules/.bin'), dirname(process.execPath)];
+    const places = from === undefined ? [] : [join(home, 'node_modules/.bin')];
     const PATH = [...places, user.path].join(delimiter);
     const env = { PATH, npm_config_cache, YARN_CACHE_FOLDER: join(home, 'yarn') };
     await (

@@ -15,7 +15,7 @@ const network = /^(NODE_EXTRA_CA_CERTS|SSL_CERT_(FILE|DIR)|(https?|no)_proxy)$/i
 
 /**
  * A user with an empty folder, a new home directory and the machine's programs, but no access to this checkout: no npm
- * variables, and neither its Node nor its packages.
+ * variables, and none of its packages.
  */
 export class User {
   readonly #root = mkdtempSync(join(tmpdir(), 'swarmbox-user-'));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { inlineYaml, namedForm } from '../../src/lessons/checks/reading/positional.ts';
@@ -91,7 +91,7 @@ describe('a saved lab continues, because', () => {
   });
 });
 
-test('any JSON reads the same after its migration', () => {
+test('any JSON reads the same after its migration', async () => {
   const word = fc.constantFrom(
     'conv',
     'ask',
@@ -127,5 +127,5 @@ test('any JSON reads the same after its migration', () => {
     const migrated = migrateExercise(given);
     expect('mistakes' in readExercise(JSON.stringify(migrated))).toBe('mistakes' in result);
   });
-  fc.assert(property, { seed: 16, numRuns: 300 });
+  await fc.assert(property, { seed: 16, numRuns: 300 });
 });

@@ -35,7 +35,7 @@ test.each(Object.entries(released.namedChecks))('checks of a %s keep their field
 });
 
 test('the class server keeps its routes', async () => {
-  const database = await openSqlite(':memory:');
+  const database = openSqlite(':memory:');
   const classes = new Classes(database);
   const { handle } = createClassServer({
     classes,

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 /* Property tests try the same inputs in every run. `PROPERTY_SEED=NUMBER` makes them try others. */
 

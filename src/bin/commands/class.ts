@@ -97,7 +97,7 @@ async function openCourse(path: string | undefined): Promise<{
 }
 
 if (values.backup !== undefined) {
-  await backUp(values.database, values.backup);
+  backUp(values.database, values.backup);
   process.exit(0);
 }
 

@@ -1,4 +1,4 @@
-/** Items by a key, which keep their order, as in `Map.groupBy` (which Node 20 does not have). */
+/** Items by a key, which keep their order, as in `Map.groupBy` (which Safari lacks before 17.4). */
 export function groupBy<T, K>(items: readonly T[], keyOf: (item: T) => K): Map<K, T[]> {
   const groups = new Map<K, T[]>();
   for (const item of items) {

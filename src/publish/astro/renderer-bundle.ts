@@ -19,7 +19,7 @@ export const rendererBundle = (): Plugin => ({
   apply: 'build',
   enforce: 'pre',
   configEnvironment: (name) =>
-    name === 'ssr' ? { resolve: { noExternal: true }, build: { target: 'node20', minify: true } } : null,
+    name === 'ssr' ? { resolve: { noExternal: true }, build: { target: 'node26', minify: true } } : null,
   applyToEnvironment: ({ name }) => name === 'ssr',
   resolveId: (_, importer, { kind }) =>
     kind === 'dynamic-import' && isOurCode(importer) ? { id: 'swarmbox:browser-only', external: true } : null,

@@ -6,7 +6,7 @@ import { cases, nameOf } from './cases.ts';
 import { compare } from './compare.ts';
 import { differsIn29, readRecorded, writeRecorded } from './recorded.ts';
 
-const usage = `usage: npx node tests/conformance/differential/run.ts [OPTIONS]
+const usage = `usage: node tests/conformance/differential/run.ts [OPTIONS]
 
 Runs the same command lines with the real docker client and with ours, on the same engine, and prints the differences.
 The last line is "differential: N lines, P % equal". Fails if any line differs.

@@ -1,4 +1,4 @@
-/* `npx node tests/conformance/differential/served.ts`: real clients 28 and 29 against `swarmbox serve`, with both engines. */
+/* `node tests/conformance/differential/served.ts`: real clients 28 and 29 against `swarmbox serve`, with both engines. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';

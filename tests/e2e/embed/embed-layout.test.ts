@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { EmbeddedLab } from '../embed-host.ts';
 import { layoutFaults } from '../layout-faults.ts';
 import { test } from './host-page.ts';
@@ -27,7 +27,7 @@ test(
       const button = page.locator(`.mbar [value=${view}]`);
       if (await button.isVisible()) await button.click();
     };
-    for (const size of [...named, ...fc.sample(anySize, { seed: 1, numRuns: 12 })]) {
+    for (const size of [...named, ...(await fc.sample(anySize, { seed: 1, numRuns: 12 }))]) {
       const message = JSON.stringify(size);
       await page.setViewportSize(size);
       await show('text');

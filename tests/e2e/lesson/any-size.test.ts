@@ -1,5 +1,5 @@
 import { expect, type Page } from '@playwright/test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { common as en } from '../../../src/ui/words/en/index.ts';
 import { labTime, test } from '../fixtures.ts';
 import { HostTerminal } from '../host-terminal.ts';
@@ -44,7 +44,7 @@ for (const [seed, step] of steps.entries())
     const terminal = new HostTerminal(page, (await page.locator('#screens').getAttribute('aria-label'))!);
     await terminal.enter();
     await terminal.run('dokcer ps');
-    for (const size of [...named, ...fc.sample(anySize, { seed, numRuns: 6 })]) {
+    for (const size of [...named, ...(await fc.sample(anySize, { seed, numRuns: 6 }))]) {
       const message = JSON.stringify(size);
       await page.setViewportSize(size);
       await showLab(page);

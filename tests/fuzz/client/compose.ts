@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { FakeEngine, status } from '../../unit/emulator/docker/fake-engine.ts';
 import { applyChanges, changes, unusualText, internalError, type Change, type Json } from './mutations.ts';
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { dockerCommands } from '../../../scripts/generate/docker-commands.ts';
 import { docker } from '../../../src/emulator/docker/index.ts';
 import type { Flag } from '../../../src/emulator/docker/flags/declare.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 /** Text that often breaks programs: empty, very long, with special characters, numbers at the limits … */
 export const unusualText: fc.Arbitrary<string> = fc.oneof(

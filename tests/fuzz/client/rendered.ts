@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Template } from '../../../src/emulator/docker/template/index.ts';
 
 /** A piece of a template with its output. */

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Bench } from '../../unit/emulator/engine/bench.ts';
 import { applyChanges, changes, unusualText, internalError, type Change, type Json } from './mutations.ts';
 import { checkEngineWorks } from './engine-works.ts';

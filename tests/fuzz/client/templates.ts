@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Failure } from '../../../src/emulator/docker/failure.ts';
 import { Template } from '../../../src/emulator/docker/template/index.ts';
 import { node, service } from '../../unit/emulator/docker/objects.ts';

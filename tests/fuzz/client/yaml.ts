@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { parseYaml } from '../../../src/emulator/text/yaml/decode.ts';
 import { printYaml } from '../../../src/emulator/text/yaml/print.ts';
 import { YamlError } from '../../../src/emulator/text/yaml/source.ts';

@@ -1,5 +1,5 @@
 import { equal, ok } from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { advanceTo, createLab, headerOf, type Lab } from '../../../src/lab/index.ts';
 import { execute } from '../../../src/lab/run/exec.ts';
 import type { Host } from '../../../src/emulator/host/index.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { advanceTo, createLab, headerOf, type FromLab, type Input, type Lab } from '../../../src/lab/index.ts';
 import { millisecond, second } from '../../../src/emulator/sim/index.ts';
 

@@ -48,9 +48,10 @@ const folders = recorderFolders();
 /** Milliseconds between the starts of the first recordings, so that their hosts don't boot all at once. */
 const stagger = 12_000;
 
-const textOf = (number: number): string => translate(randomScenario(number), `random scenario ${number}`);
+const textOf = async (number: number): Promise<string> =>
+  translate(await randomScenario(number), `random scenario ${number}`);
 
-if (values.print) console.log(numbers.map(textOf).join('\n'));
+if (values.print) console.log((await Promise.all(numbers.map(textOf))).join('\n'));
 else await compareAll();
 
 async function compareAll(): Promise<void> {
@@ -100,7 +101,7 @@ async function compare(number: number): Promise<Verdict['kind'] | 'failed' | und
 
 /** Records a scenario, unless the folder already has this recording of it. */
 async function recordingOf(number: number, attempt: number): Promise<RecordedTranscript> {
-  const text = textOf(number);
+  const text = await textOf(number);
   const [source, file] = ['scenario', 'json'].map((type) => join(values.out, `${number}-${attempt}.${type}`));
   if (fs.existsSync(file!) && fs.existsSync(source!) && fs.readFileSync(source!, 'utf8') === text)
     return JSON.parse(fs.readFileSync(file!, 'utf8')) as RecordedTranscript;

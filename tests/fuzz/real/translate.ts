@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { scenario, type Operation, type Scenario, type ServicePlan } from '../swarm/operations.ts';
 import { createFlags, fewer, imageFlags, modeOf, updateFlags } from './service-flags.ts';
 import { probes } from './state.ts';
@@ -12,13 +12,12 @@ const pause = 2;
 const settling = { withFaults: 40, atEnd: 60 };
 
 /** The fuzzer's scenario with this number, from those that fit on the recorder's hosts and start with a service. */
-export function randomScenario(number: number): Scenario {
+export async function randomScenario(number: number): Promise<Scenario> {
   const suitable = scenario(14, 20).filter(({ shape: { managers, workers, spares }, operations }) => {
     const hosts = managers + workers + spares;
     return hosts > 1 && hosts <= mostHosts && operations[0]?.do === 'create';
   });
-  // oxlint-disable-next-line typescript/no-deprecated -- the recorded cases were drawn with this option
-  return fc.sample(suitable, { seed: number, numRuns: 1, unbiased: true })[0]!;
+  return (await fc.sample(fc.noBias(suitable), { seed: number, numRuns: 1 }))[0]!;
 }
 
 /** The text of a recorder scenario that performs the operations, ends all faults, and prints the settled state. */

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Operation, Scenario, ServicePlan } from './operations.ts';
 
 const wait = (milliseconds: number): Operation => ({ do: 'wait', milliseconds });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { PortConfig, ServiceSpec, UpdateConfig } from '../../../src/emulator/api/index.ts';
 import { images } from './engine.ts';
 import type { SwarmShape } from './world.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Node } from '../../../src/emulator/swarm/index.ts';
 import { Load } from '../../../src/emulator/swarm/scheduler/load.ts';
 import { place } from '../../../src/emulator/swarm/scheduler/placement.ts';

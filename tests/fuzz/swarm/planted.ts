@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import { check } from '../check.ts';
 import { plant, type PlantedFault } from '../../support/planted-faults.ts';
 import type * as fuzzer from '../properties.ts';
 
@@ -51,7 +51,7 @@ for (const [i, { rule }] of faults.entries()) {
   await import(`../../support/preload.ts?fault=${i}`);
   const { properties, usualSeed } = (await import(`../properties.ts?fault=${i}`)) as typeof fuzzer;
   const { property, runs } = properties['swarm']!;
-  const details: fc.RunDetails<unknown> = await fc.check(property, {
+  const details = await check(property, {
     seed: usualSeed,
     numRuns: runs,
     endOnFailure: true,

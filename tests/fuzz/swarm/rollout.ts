@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { minute, second } from '../../../src/emulator/sim/index.ts';
 import type { Service } from '../../../src/emulator/swarm/index.ts';
 import { clusterSpec } from '../../unit/emulator/swarm/cluster.ts';

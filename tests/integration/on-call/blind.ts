@@ -8,7 +8,7 @@ import { shareOf } from './shards.ts';
 const usage = `Tries each general remedy on each stubborn cause, of which every medium and hard incident has at least one. Exits
 with 1 if a remedy resolves one. A script that contains real repairs may, but not without side effects.
 
-  npx node tests/integration/on-call/blind.ts [--verbose] [--seed N] [--shard 1/2] [REMEDY …] [CAUSE …]
+  node tests/integration/on-call/blind.ts [--verbose] [--seed N] [--shard 1/2] [REMEDY …] [CAUSE …]
 
 Each pair is tried in one application, which changes with the seed. --verbose prints why each attempt failed.
 

@@ -10,13 +10,13 @@ import { shareOf } from './shards.ts';
 
 const usage = `Proves that incidents are fair (see fairness.ts), and exits with 1 if one isn't.
 
-  npx node tests/integration/on-call/run.ts                    every cause in one application, and a sample of days and of version 1
-  npx node tests/integration/on-call/run.ts --sample 2         the same with other applications, days and seeds
-  npx node tests/integration/on-call/run.ts --all              every cause in every application, all 371 days, and 2,000 seeds of version 1 (hours)
-  npx node tests/integration/on-call/run.ts --seeds 1-100      a range of seeds
-  npx node tests/integration/on-call/run.ts --days 1-31        a range of days in the schedule of daily incidents
-  npx node tests/integration/on-call/run.ts 2-hard-77          one incident
-  npx node tests/integration/on-call/run.ts CAUSE CAUSE+CAUSE  causes, alone or together, in each application that they fit
+  node tests/integration/on-call/run.ts                    every cause in one application, and a sample of days and of version 1
+  node tests/integration/on-call/run.ts --sample 2         the same with other applications, days and seeds
+  node tests/integration/on-call/run.ts --all              every cause in every application, all 371 days, and 2,000 seeds of version 1 (hours)
+  node tests/integration/on-call/run.ts --seeds 1-100      a range of seeds
+  node tests/integration/on-call/run.ts --days 1-31        a range of days in the schedule of daily incidents
+  node tests/integration/on-call/run.ts 2-hard-77          one incident
+  node tests/integration/on-call/run.ts CAUSE CAUSE+CAUSE  causes, alone or together, in each application that they fit
 
 --app NAME keeps one application, and --shard 1/2 every second case. Without that, all cores are used. --run '[HOST:] COMMAND', which may be repeated,
 prints what commands show in the incident instead of proving it.

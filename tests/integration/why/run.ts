@@ -1,4 +1,4 @@
-/* `npx node tests/integration/why/run.ts FIRST LAST` tries the explanations of those scenarios, and prints the ones that fail. */
+/* `node tests/integration/why/run.ts FIRST LAST` tries the explanations of those scenarios, and prints the ones that fail. */
 import { judge, play, tally, type Verdict } from './scenarios.ts';
 
 const [first = 1, last = first] = process.argv.slice(2).map(Number);

@@ -1,4 +1,3 @@
-import fc from 'fast-check';
 import { second } from '../../../src/emulator/sim/index.ts';
 import { advanceTo, createLab, headerOf, runCommand, type Lab, type Script } from '../../../src/lab/index.ts';
 import { Explainer } from '../../../src/lab/why/explainer.ts';
@@ -6,8 +5,7 @@ import { ask, askAndTest } from '../../../src/why/ask.ts';
 import type { Explanation } from '../../../src/why/types.ts';
 import { options } from '../../conformance/images.ts';
 import { probes } from '../../fuzz/real/state.ts';
-import { translate } from '../../fuzz/real/translate.ts';
-import { scenario } from '../../fuzz/swarm/operations.ts';
+import { randomScenario, translate } from '../../fuzz/real/translate.ts';
 import { outcomesIn } from './outcomes.ts';
 
 /* Plays a scenario of the swarm fuzzer, asks about everything, and replays it without the inputs that were blamed. */
@@ -28,13 +26,7 @@ export interface Verdict extends Finding {
 /** Scenarios only wait this many seconds to let the swarm settle: once while faults last, and once after them. */
 const settling = 40;
 
-function linesFor(seed: number): string[] {
-  const suitable = scenario(14, 20).filter(({ shape: { managers, workers, spares }, operations }) => {
-    const hosts = managers + workers + spares;
-    return hosts > 1 && hosts <= 6 && operations[0]?.do === 'create';
-  });
-  return translate(fc.sample(fc.noBias(suitable), { seed, numRuns: 1 })[0]!, '').split('\n');
-}
+const linesFor = async (seed: number): Promise<string[]> => translate(await randomScenario(seed), '').split('\n');
 
 function labFor(lines: readonly string[], seed: number): Lab {
   const wordsAfter = (start: string): string[] =>
@@ -48,7 +40,7 @@ function labFor(lines: readonly string[], seed: number): Lab {
 
 /** Asks after every operation, to see that nothing throws, and returns the answers about the settled swarm. */
 export async function play(seed: number): Promise<{ script: Script; findings: Finding[] }> {
-  const lines = linesFor(seed);
+  const lines = await linesFor(seed);
   const lab = labFor(lines, seed);
   const explainer = new Explainer(lab);
   const { swarm, hosts } = lab.view();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { readMarkdown } from '../../../src/blocks/markdown/find-blocks.ts';
 
@@ -25,8 +25,8 @@ const wrapped = [
   '{{< highlight sh >}}\ndocker ps\n{{< /highlight >}}',
 ];
 
-it('finds each block at its line, however the blocks around it are wrapped', () => {
-  fc.assert(
+it('finds each block at its line, however the blocks around it are wrapped', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.constantFrom(...wrapped), { maxLength: 6 }), (parts) => {
       const text = ['---\ntitle: A\n---', ...parts].join('\n\n## Next\n\n');
       const lines = text.split('\n').flatMap((line, i) => (line.includes('docker ps') ? i : []));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { readCommands } from '../../../src/blocks/shell-block.ts';
 
@@ -147,8 +147,8 @@ describe('any transcript', () => {
   const sample = fc.array(fc.constantFrom('ID   NAME', 'web', "it's done", '    docker swarm join', '[', '1/3: x'));
   const prompt = fc.constantFrom('$ ', 'root@a:~# ', '[a]$ ');
 
-  it('is split into the commands and samples that it was made of, whatever its line endings', () => {
-    fc.assert(
+  it('is split into the commands and samples that it was made of, whatever its line endings', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.tuple(prompt, command, sample)), fc.constantFrom('\n', '\r\n'), (entries, ending) => {
         const text = entries.flatMap(([before, line, output]) => [before + line, ...output]).join('\n');
         const found = readCommands(text.replaceAll('\n', ending), true);
@@ -157,9 +157,9 @@ describe('any transcript', () => {
     );
   });
 
-  it('has commands that point at their lines, in order', () => {
+  it('has commands that point at their lines, in order', async () => {
     const piece = fc.constantFrom(...'$ |# |\n|\n|docker |"|\'|\\|<<E|E|for |done|(|)|&&|> |가'.split('|'));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(piece, { maxLength: 40 }), (pieces) => {
         const lines = pieces.join('').split('\n');
         let last = -1;

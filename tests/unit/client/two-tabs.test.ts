@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { Autosave, type TabChannel } from '../../../src/client/storage/autosave.ts';
 import { LabStore } from '../../../src/client/storage/lab-store.ts';
@@ -132,7 +132,7 @@ test.each([
   ['an embedded lab', frames],
 ])('two tabs and imports lose nothing of %s', async (_, newBrowser) => {
   await fc.assert(
-    fc.asyncProperty(fc.array(action, { minLength: 10, maxLength: 40 }), async (actions) => {
+    fc.property(fc.array(action, { minLength: 10, maxLength: 40 }), async (actions) => {
       vi.setSystemTime(1_000_000);
       const [browser, elsewhere] = [newBrowser(), newBrowser()];
       const tabs = [await browser.open(0), await browser.open(1)];

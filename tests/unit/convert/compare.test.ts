@@ -1,5 +1,5 @@
 // @module-tag slow
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Conversion } from '../../../src/convert/index.ts';
 import { converted, shop } from './project.ts';
@@ -129,7 +129,7 @@ it('gives a container any value unchanged, wherever it was written', async () =>
   ];
   const value = fc.array(fc.constantFrom(...pieces), { maxLength: 5 }).map((parts) => parts.join(''));
   await fc.assert(
-    fc.asyncProperty(fc.array(value, { minLength: 20, maxLength: 20 }), async (values) => {
+    fc.property(fc.array(value, { minLength: 20, maxLength: 20 }), async (values) => {
       const named = (prefix: string, of: (text: string, i: number) => string | null) =>
         Object.fromEntries(values.map((text, i) => [`${prefix}${i}`, of(text, i)]));
       const literal = (text: string): string => text.replaceAll('$', '$$$$');

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { MemoryFolder } from '../../../src/course/files/memory-folder.ts';
 import { SourceFile } from '../../../src/course/files/source-file.ts';
@@ -45,9 +45,9 @@ test("an exercise's lines are joined too", () => {
   expect(parseText('数を\n増やす')).toMatchObject([{ children: ['数を増やす'] }]);
 });
 
-test('joining lines removes nothing but line breaks, wherever markup divides the text', () => {
+test('joining lines removes nothing but line breaks, wherever markup divides the text', async () => {
   const text = fc.string({ unit: fc.constantFrom(...Array.from('a한あ𠮷。「\n')) });
-  fc.assert(
+  await fc.assert(
     fc.property(text, text, (a, b) => {
       const whole = joinCjkLines(a + b);
       expect(whole.replaceAll('\n', '')).toBe((a + b).replaceAll('\n', ''));

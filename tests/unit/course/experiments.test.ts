@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { experimentsDocPath } from '../../../scripts/generate/lessons-doc.ts';
 import { RecordedRun } from '../../../src/client/player/recorded-run.ts';
@@ -74,8 +74,8 @@ events:
     expect(mismatches).toEqual([expect.stringContaining('needs a field "path"')]);
   });
 
-  test('leave everything else as it is', () => {
-    fc.assert(
+  test('leave everything else as it is', async () => {
+    await fc.assert(
       fc.property(fc.jsonValue(), (value) => {
         expect(fillIn(value, new Map([['no-such-choice', 1]]), () => expect.unreachable())).toEqual(value);
       }),

@@ -147,7 +147,7 @@ test('a lesson is parsed again only after one of its files has changed', () => {
 });
 
 test.each(Object.entries(jsonSchemas()))(
-  'public/schemas/%s is current (npx node scripts/generate/schemas.ts)',
+  'public/schemas/%s is current (node scripts/generate/schemas.ts)',
   (name, schema) => {
     expect(JSON.parse(readFileSync(`public/schemas/${name}`, 'utf8'))).toEqual(schema);
   },

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { highlight } from '../../../src/course/text/highlight.ts';
 import { parseText } from '../../../src/lessons/formats/exercise/markup.ts';
@@ -19,9 +19,9 @@ test.each([
   expect(tokens.flatMap(([word, kind]) => (kind ? `${kind} ${word}` : []))).toEqual(expected);
 });
 
-test('highlighting never changes the text', () => {
+test('highlighting never changes the text', async () => {
   const code = fc.string({ unit: fc.constantFrom(...'a :-#|>"\'[]{},&*$\\\n\t한\x02\x1f'.split('')), size: 'medium' });
-  fc.assert(
+  await fc.assert(
     fc.property(code, fc.constantFrom('yaml', 'sh', 'dockerfile'), (source, language) => {
       const lines = highlight(source, language)!.map((line) => line.map(([word]) => word).join(''));
       expect(lines).toEqual(source.split('\n'));

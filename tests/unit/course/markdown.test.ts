@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { readLessonFolder } from '../../../src/course/read/lesson-folder.ts';
 import { MemoryFolder } from '../../../src/course/files/memory-folder.ts';
@@ -233,7 +233,7 @@ test.each(['README.md', 'how-to.md', 'notes.old.md', '._ko.md', 'files/README.ko
   expect(read('A', { [file]: 'B' }).warnings).toEqual([]);
 });
 
-test('any mixture of Markdown is a lesson or has mistakes with lines, however it was saved', () => {
+test('any mixture of Markdown is a lesson or has mistakes with lines, however it was saved', async () => {
   const lines = fc.constantFrom(
     ...['# A', '## B', '', '```sh', '```', '$ docker ps', 'ssh worker1', 'exit', '    ls', ':::tip', ':::', '!!! note'],
     ...['<details>', '</details>', '<summary>', '</summary>', '<b>', '</b>', '<!--', '-->', '> [!NOTE]', '- x', '[^1]'],
@@ -247,7 +247,7 @@ test('any mixture of Markdown is a lesson or has mistakes with lines, however it
       return error.message;
     }
   };
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(lines, { maxLength: 14 }), (text) => {
       expect(outcome(`\ufeff${text.join('\r\n')}`)).toEqual(outcome(text.join('\n')));
     }),

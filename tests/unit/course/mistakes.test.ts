@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { lab, mistakesOf, sample, text } from './sample.ts';
 
@@ -102,7 +102,7 @@ test(
       '한',
     );
     const edit = fc.tuple(fc.constantFrom(...Object.entries(sample)), fc.nat(500), fc.nat(30), typed);
-    const property = fc.asyncProperty(edit, async ([[name, content], position, length, insertion]) => {
+    const property = fc.property(edit, async ([[name, content], position, length, insertion]) => {
       const at = position % content.length;
       for (const mistake of await mistakesOf({ [name]: content.slice(0, at) + insertion + content.slice(at + length) }))
         expect(mistake).toMatch(/^[\w/]+\.(mdx|yaml):[1-9]\d*: (?!.*undefined)\S/);

@@ -11,7 +11,7 @@ import { components } from '../../../src/course/text/components.ts';
 import { noteKinds } from '../../../src/lessons/model/document.ts';
 import { readSample, text } from './sample.ts';
 
-test('the tables in docs/reference/lessons.md and experiments.md are current (npx node scripts/generate/lessons-doc.ts)', async () => {
+test('the tables in docs/reference/lessons.md and experiments.md are current (node scripts/generate/lessons-doc.ts)', async () => {
   expect(readFileSync(lessonsDocPath, 'utf8')).toBe(await lessonsDoc());
   expect(readFileSync(experimentsDocPath, 'utf8')).toBe(await experimentsDoc());
 });

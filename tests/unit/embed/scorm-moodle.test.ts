@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { Moodle, site } from './moodle.ts';
 import { steps, visitIn, type Visit } from './scorm-visit.ts';
@@ -92,8 +92,8 @@ test('new opening steps count for a newcomer, but not for someone who began with
   });
 });
 
-test('whichever requests are lost, the server has everything unless the page warns', () => {
-  fc.assert(
+test('whichever requests are lost, the server has everything unless the page warns', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.boolean(), { maxLength: 30, size: 'max' }), (arrivals) => {
       const [steady, flaky] = [new Moodle(), new Moodle()];
       const left = [...arrivals];

@@ -1,12 +1,12 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { apply, diff } from '../../../src/lab/view/patch.ts';
 
 const tree = fc.jsonValue({ maxDepth: 4 }).filter((value) => JSON.stringify(value) !== undefined);
 
 describe('diff and apply', () => {
-  it('turn any value into any other', () => {
-    fc.assert(
+  it('turn any value into any other', async () => {
+    await fc.assert(
       fc.property(tree, tree, (before, after) => {
         expect(apply<unknown>(before, diff(before, after))).toEqual(after);
       }),
@@ -31,8 +31,8 @@ describe('diff and apply', () => {
     expect(diff({ tasks: {} }, { tasks })).toHaveLength(200_000);
   });
 
-  it('give no patches without a change', () => {
-    fc.assert(
+  it('give no patches without a change', async () => {
+    await fc.assert(
       fc.property(tree, (value) => {
         expect(diff(value, structuredClone(value))).toEqual([]);
       }),

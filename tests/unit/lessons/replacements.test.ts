@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { DocumentNode } from '../../../src/lessons/model/document.ts';
 import { replaceInData, replaceInNodes, replaceInText } from '../../../src/lessons/model/replacements.ts';
@@ -37,10 +37,10 @@ test('a particle agrees with the code before it, and links keep their addresses'
   ]);
 });
 
-test('swapping words twice restores any text', () => {
+test('swapping words twice restores any text', async () => {
   const swap = { shop: 'web', web: 'shop', 2: '3', 3: '2' };
   const piece = fc.constantFrom('shop', 'web', '2', '3', 's', '.', '_', ':', ' ', '`', '$&', '개');
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(piece, { maxLength: 30 }), (pieces) => {
       const text = `shop ${pieces.join('')}`;
       const swapped = replaceInText(text, swap);

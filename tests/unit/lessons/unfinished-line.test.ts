@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { explainUnfinished } from '../../../src/lessons/diagnose/unfinished-line.ts';
 
@@ -29,7 +29,7 @@ test.each([
   "cat <<-'END' | docker config create a -\nit's not done",
 ])('%j continues on purpose', (typed) => expect(explainUnfinished(typed)).toBeUndefined());
 
-test('closed quotes and escapes, whatever they contain, never change the tip', () => {
+test('closed quotes and escapes, whatever they contain, never change the tip', async () => {
   const content = fc
     .array(fc.constantFrom(' done', ' fi', '<<EOF', '#', ';', ' ', '한'))
     .map((parts) => parts.join(''));
@@ -38,7 +38,7 @@ test('closed quotes and escapes, whatever they contain, never change the tip', (
     content.map((text) => `"${text}'\\""`),
     fc.constantFrom("\\'", '\\"', 'a#b'),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(word), (words) => {
       const loop = `for i in 1 2; do echo a ${words.join(' ')}`;
       expect(explainUnfinished(`${loop} done`)?.en).toContain('a `;` before `done`');

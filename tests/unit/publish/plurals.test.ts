@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { fill } from '../../../src/i18n/text.ts';
 import { interfaceTemplate } from '../../../src/publish/interface/template.ts';
@@ -42,14 +42,14 @@ test.each([
   expect(read('ru', template).warnings).toEqual([expect.stringContaining(warning)]);
 });
 
-test('a plural shows exactly the form for its number, whatever the order and text of its forms', () => {
+test('a plural shows exactly the form for its number, whatever the order and text of its forms', async () => {
   const names = fc.shuffledSubarray(['zero', 'one', 'two', 'few', 'many', 'other'], { minLength: 6 });
   const text = fc.string({ unit: fc.constantFrom(...Array.from('aя=/@$&:')) });
   const property = fc.property(names, text, fc.nat(120), (forms, word, n) => {
     const template = `{n|${forms.map((form) => `${form}=#${word}${form}`).join('|')}}`;
     expect(shown('ar', template, [n])).toBe(`${n}${word}${new Intl.PluralRules('ar').select(n)}`);
   });
-  fc.assert(property, { numRuns: 25 });
+  await fc.assert(property, { numRuns: 25 });
 });
 
 test("the file to start from lists the language's forms", () => {

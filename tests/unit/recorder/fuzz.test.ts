@@ -5,14 +5,14 @@ import { randomScenario, translate } from '../../fuzz/real/translate.ts';
 import { parseScenario } from '../../conformance/recorder/scenario.ts';
 
 describe('random scenarios for the recorder', () => {
-  it('are the same for the same number', () => {
-    expect(randomScenario(3)).toEqual(randomScenario(3));
-    expect(randomScenario(3)).not.toEqual(randomScenario(4));
+  it('are the same for the same number', async () => {
+    expect(await randomScenario(3)).toEqual(await randomScenario(3));
+    expect(await randomScenario(3)).not.toEqual(await randomScenario(4));
   });
 
-  it.each([1, 3, 4, 5, 6])('%i runs commands only on hosts that are on, and ends every fault', (number) => {
+  it.each([1, 3, 4, 5, 6])('%i runs commands only on hosts that are on, and ends every fault', async (number) => {
     const faults = new Set<string>();
-    for (const step of parseScenario(translate(randomScenario(number), 'test'), 'test').steps) {
+    for (const step of parseScenario(translate(await randomScenario(number), 'test'), 'test').steps) {
       if (step.kind === 'cmd') expect(faults).not.toContain(step.host);
       if (step.kind !== 'machine' && step.kind !== 'link') continue;
       const target = step.kind === 'link' ? step.between.join(' ') : step.target;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { answer } from '../../conformance/recorder/lab/dns.ts';
 import { challengeFor, tokenFor } from '../../conformance/recorder/lab/hub.ts';
@@ -33,9 +33,9 @@ test('the name server knows only the IPv4 addresses of its names', () => {
   expect(ask('\x04else\x04test', 1)).toMatch(/^1234818300010000/);
 });
 
-test('no packet makes the name server fail', () => {
+test('no packet makes the name server fail', async () => {
   const packets = fc.uint8Array({ max: 9, maxLength: 40, size: 'max' });
-  fc.assert(
+  await fc.assert(
     fc.property(packets, (packet) => void answer(Buffer.from(packet), names)),
     { seed: 1, numRuns: 300 },
   );

@@ -1,5 +1,5 @@
 import { globSync, readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { allHosts } from '../../conformance/recorder/kit/hosts.ts';
 import { parseScenario, ScenarioError, type Action } from '../../conformance/recorder/scenario.ts';
@@ -114,9 +114,9 @@ const action = fc.oneof(
   written(pair, (between) => [{ kind: 'link', action: 'mtu', between, mtu: 1400 }, `! mtu ${between.join(' ')} 1400`]),
 );
 
-test('steps are read as they were written, with either line ending and with a byte order mark', () => {
+test('steps are read as they were written, with either line ending and with a byte order mark', async () => {
   const endings = fc.constantFrom('\n', '\r\n');
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.tuple(host, action)), endings, fc.constantFrom('', '\uFEFF'), (steps, ending, mark) => {
       const lines: string[] = [];
       const expected = steps.map(([name, [step, ...own]]) => {
@@ -130,10 +130,10 @@ test('steps are read as they were written, with either line ending and with a by
   );
 });
 
-test('any text is either accepted or reported at one of its lines', () => {
+test('any text is either accepted or reported at one of its lines', async () => {
   const words = '$ $int ~ ! @ %file %end # nodes: timeout: capture until conv swarm cut mtu stop 1 1/1 swarm-manager X';
   const line = fc.array(fc.oneof(fc.constantFrom(...words.split(' ')), text), { maxLength: 4 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(line, { maxLength: 3 }), (lines) => {
       try {
         parseScenario(lines.map((parts) => parts.join(' ')).join('\n'), 'x');

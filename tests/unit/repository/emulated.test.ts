@@ -4,7 +4,7 @@ import { emulatedDoc, written } from '../../../scripts/generate/emulated-doc.ts'
 import { families } from '../../../scripts/generate/emulated.ts';
 
 describe('the list of emulated commands', () => {
-  it('is up to date; otherwise run `npx node scripts/generate/emulated-doc.ts`', async () => {
+  it('is up to date; otherwise run `node scripts/generate/emulated-doc.ts`', async () => {
     expect(written()).toBe(await emulatedDoc());
   });
 

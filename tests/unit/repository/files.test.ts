@@ -28,17 +28,10 @@ it('has no browser test with an unknown tag, which Playwright would accept', () 
 
 describe('the npm packages', () => {
   const packages = JSON.parse(readFileSync('package.json', 'utf8')) as Package;
-  const { optionalDependencies: nodes } = JSON.parse(readFileSync('scripts/node/package.json', 'utf8')) as {
-    optionalDependencies: Record<string, string>;
-  };
-  const named = { ...packages.devDependencies, ...nodes };
 
   it('are pinned to exact versions, so that every clone has the tested ones', () => {
-    for (const [name, version] of Object.entries(named)) expect(version, name).toMatch(/^(npm:\w+@)?\d+\.\d+\.\d+$/);
-  });
-
-  it('have the same version of Node for every platform', () => {
-    expect(new Set(Object.values(nodes)).size).toBe(1);
+    for (const [name, version] of Object.entries(packages.devDependencies))
+      expect(version, name).toMatch(/^(npm:\w+@)?\d+\.\d+\.\d+$/);
   });
 
   it('are compiled into the published package, which needs no others', () => {

@@ -23,7 +23,7 @@ it('puts every page of docs/ on the site, at an address of its own', () => {
   expect(new Set(files.map(({ name }) => name)).size).toBe(files.length);
 });
 
-it('has a current index; otherwise run `npx node scripts/generate/docs-index.ts`', () => {
+it('has a current index; otherwise run `node scripts/generate/docs-index.ts`', () => {
   expect(readFileSync(docsIndexPath, 'utf8')).toBe(docsIndex());
 });
 

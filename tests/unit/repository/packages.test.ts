@@ -14,7 +14,7 @@ beforeEach(() => {
 afterEach(() => rmSync(folder, { recursive: true }));
 
 function installs(locked: Readonly<Record<string, object>>, installed: Readonly<Record<string, string>>): boolean {
-  const packages = { '': { name: 'root' }, 'scripts/node': { version: '0.0.0' }, ...locked };
+  const packages = { '': { name: 'root' }, ...locked };
   writeFileSync(join(folder, 'package-lock.json'), JSON.stringify({ packages }));
   for (const [name, version] of Object.entries(installed)) {
     const file = join(folder, 'node_modules', name, 'package.json');
@@ -32,7 +32,6 @@ it('does not install packages that the lockfile already has', () => {
   const packages = {
     'node_modules/a': { version: '1.0.0' },
     'node_modules/a/node_modules/b': { version: '2.0.0' },
-    'node_modules/linked': { resolved: 'scripts/node', link: true },
     'node_modules/elsewhere': { ...here, os: ['other'] },
     'node_modules/here': here,
   };

@@ -1,6 +1,6 @@
 // @module-tag slow
 import { createHash } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { advanceTo, createLab, headerOf, topologyOf, type Input, type Lab } from '../../../src/lab/index.ts';
 import { exerciseFragment, exerciseIn } from '../../../src/sharing/exercise-address.ts';
@@ -90,7 +90,7 @@ describe('a lab as text', () => {
   test('any inputs come back', async () => {
     const lines = fc.array(fc.record({ input, pause: fc.nat({ max: 10_000_000 }) }), { maxLength: 60 });
     await fc.assert(
-      fc.asyncProperty(lines, async (steps) => {
+      fc.property(lines, async (steps) => {
         let at = header.start;
         const script = {
           header,
@@ -108,7 +108,7 @@ describe('a lab as text', () => {
       maxLength: 200,
     });
     await fc.assert(
-      fc.asyncProperty(characters, async (text) => {
+      fc.property(characters, async (text) => {
         await expect(fromText(`1${text}`)).rejects.toBeInstanceOf(SharingError);
       }),
       { seed: 1, numRuns: 200 },

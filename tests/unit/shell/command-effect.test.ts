@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { effectOf, onlyReads } from '../../../src/shell/command-effect.ts';
 import { expandShortcuts } from '../../../src/shell/shortcuts.ts';
@@ -65,10 +65,10 @@ test.each([
   expect([definition, command].map((line) => effectOf(expandShortcuts(line, shortcuts)))).toEqual(['looked', effect]);
 });
 
-test('a command has the same effect through any chain of aliases and functions', () => {
+test('a command has the same effect through any chain of aliases and functions', async () => {
   const definition = fc.constantFrom(`alias NAME='BODY'`, 'NAME() { BODY "$@"; }', 'function NAME {\nBODY $*\n}');
   const args = fc.constantFrom('service ls', 'service rm web', 'node ps', 'node update --availability drain a');
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(definition, { minLength: 1, maxLength: 4 }), args, (definitions, rest) => {
       const shortcuts = new Map<string, string>();
       for (const [n, text] of definitions.entries())

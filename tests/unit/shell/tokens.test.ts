@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { forEachChild, parse, type SyntaxNode } from 'unbash';
 import { expect, test } from 'vitest';
 import { malformed } from '../../../src/emulator/bash/syntax.ts';
@@ -51,8 +51,8 @@ function commandsOf(node: SyntaxNode): string[][] {
   return found;
 }
 
-test('a script has the commands and words that the shell finds', () => {
-  fc.assert(
+test('a script has the commands and words that the shell finds', async () => {
+  await fc.assert(
     fc.property(joined(statement, '\n'), (script) => {
       const own = [...tokenize(script)].map((token) => ({ ...token, substitutions: [] }));
       expect(wordListsIn(own)).toEqual(commandsOf(parse(script)));
@@ -60,9 +60,9 @@ test('a script has the commands and words that the shell finds', () => {
   );
 });
 
-test('a command ends on the first line at which the shell finds it complete', () => {
+test('a command ends on the first line at which the shell finds it complete', async () => {
   const compound = list.map((text) => `for a in b; do\nif a; then\n${text}\nfi\ndone`);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(statement, compound), (command) => {
       const lines = `${command}\nnext`.split('\n');
       const starts = lines.map((_, i) => lines.slice(0, i + 1).join('\n'));
@@ -72,11 +72,11 @@ test('a command ends on the first line at which the shell finds it complete', ()
   );
 });
 
-test('any text is read in order, and any word survives quoting', () => {
+test('any text is read in order, and any word survives quoting', async () => {
   const text = fc
     .array(fc.constantFrom(...special, ...'\'"`\\${}&<\r\t'.split(''), '😀'))
     .map((parts) => parts.join(''));
-  fc.assert(
+  await fc.assert(
     fc.property(text, (given) => {
       let end = 0;
       for (const token of tokenize(given)) {

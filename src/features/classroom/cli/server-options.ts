@@ -14,7 +14,7 @@ const isPostgres = (database: string): boolean => /^postgres(ql)?:\/\//.test(dat
 export async function openDatabase(database: string): Promise<Database> {
   try {
     if (isPostgres(database)) return await openPostgres(database);
-    const opened = await openSqlite(database);
+    const opened = openSqlite(database);
     return existsSync(database) ? await withJournal(opened, `${database}.withdrawn`) : opened;
   } catch (error) {
     // Do not print the address of a database, which contains its password.
@@ -46,11 +46,13 @@ export function readAddress(text: string): string {
 }
 
 /** Carries out `--backup`. */
-export async function backUp(database: string, file: string): Promise<void> {
+export function backUp(database: string, file: string): void {
   if (isPostgres(database)) fail('--backup only copies SQLite databases. For PostgreSQL, use pg_dump.');
   if (file === '' || file === '-') fail('--backup needs the name of a new file.');
-  await backUpSqlite(database, file).catch((error: unknown) =>
-    fail(`Can't back up ${database}: ${(error as Error).message}`),
-  );
+  try {
+    backUpSqlite(database, file);
+  } catch (error) {
+    fail(`Can't back up ${database}: ${(error as Error).message}`);
+  }
   process.stdout.write(`Backed up ${database} to ${file}\n`);
 }

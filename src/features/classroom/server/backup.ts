@@ -1,17 +1,16 @@
 import { existsSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { loadSqlite } from './sqlite.ts';
+import { DatabaseSync } from 'node:sqlite';
 
 /**
  * Copies a SQLite database as of one moment, even while a server writes to it. The copy is a single file that only its
  * owner can read, and it doesn't get its name until it's complete.
  * @throws Error if `source` isn't a class database, or `target` exists or can't be written
  */
-export async function backUpSqlite(source: string, target: string): Promise<void> {
+export function backUpSqlite(source: string, target: string): void {
   if (!existsSync(source)) throw new Error("It doesn't exist. Pass the server's database with --database.");
   if (existsSync(target)) throw new Error(`${target} already exists. Choose a new file name.`);
   if (!existsSync(dirname(target))) throw new Error(`The folder ${dirname(target)} doesn't exist.`);
-  const { DatabaseSync } = await loadSqlite();
   const database = new DatabaseSync(source, { readOnly: true });
   let folder: string | undefined;
   try {

@@ -1,5 +1,5 @@
 import { chmodSync, closeSync, openSync, statSync } from 'node:fs';
-import type { DatabaseSync as Connection, StatementSync } from 'node:sqlite';
+import { DatabaseSync, type StatementSync } from 'node:sqlite';
 import type { Change, Database, Statement, Value } from './database.ts';
 import { GroupCommit } from './group-commit.ts';
 import { upToDate, versionTable } from './schema.ts';
@@ -7,17 +7,9 @@ import { upToDate, versionTable } from './schema.ts';
 /** An error of one statement, such as a value that is taken: SQLITE_CONSTRAINT and its kinds. */
 const isConstraint = (error: unknown): boolean => ((error as { errcode?: number }).errcode ?? 0) % 256 === 19;
 
-/**
- * Values by name: to SQLite, `$1` is a name. `?1` would be a position, but Node before 22.20 and 24.7 does not bind it.
- */
+/** To SQLite, `$1` is a name. */
 const named = (values: readonly Value[]): Record<string, Value> =>
   Object.fromEntries(values.map((value, i) => [`$${i + 1}`, value]));
-
-/** @throws Error if this Node has no SQLite */
-export const loadSqlite = (): Promise<{ DatabaseSync: typeof Connection }> =>
-  import('node:sqlite').catch(() => {
-    throw new Error(`Node ${process.versions.node} has no SQLite: use Node 22.13 or newer, or --database postgres://…`);
-  });
 
 /** Creates the file if needed, and keeps other users out of it. SQLite gives the files beside it the same mode. */
 function makePrivate(file: string): void {
@@ -36,10 +28,9 @@ function makePrivate(file: string): void {
 
 /**
  * A database in one file, with its write-ahead log beside it.
- * @throws Error where this Node has no SQLite, or the file is of a later release
+ * @throws Error if the file is of a later release
  */
-export async function openSqlite(file: string): Promise<Database> {
-  const { DatabaseSync } = await loadSqlite();
+export function openSqlite(file: string): Database {
   if (file !== ':memory:' && file !== '') makePrivate(file);
   const database = new DatabaseSync(file);
   // With secure_delete, what a class has deleted is overwritten instead of only forgotten.

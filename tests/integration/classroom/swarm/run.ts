@@ -12,7 +12,7 @@ import { record } from '../../../conformance/recorder/record.ts';
 import { clientProblem, engineProblem, machineProblem } from '../../../conformance/recorder/requirements.ts';
 import { parseScenario } from '../../../conformance/recorder/scenario.ts';
 
-const usage = `Usage: npx node tests/integration/classroom/swarm/run.ts PACKAGE.tgz
+const usage = `Usage: node tests/integration/classroom/swarm/run.ts PACKAGE.tgz
 
 Follows docs/guides/class-server.md on the recorder's real swarm: deploys the class server, then backs it up, updates it and
 restores it while a class is typing. Exits with 1 if a command fails or an input is lost. Needs root.`;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Errno, utf8Length, type FileSystem } from '../../../../src/emulator/host/index.ts';
 import { second } from '../../../../src/emulator/sim/index.ts';
@@ -171,14 +171,14 @@ describe('files', () => {
     expect(files.list('/')).toEqual(['bin', 'dev', 'etc', 'proc', 'sys', 'usr']);
   });
 
-  it('behave like a map of paths under any sequence of operations', () => {
+  it('behave like a map of paths under any sequence of operations', async () => {
     const name = fc.constantFrom('/a', '/b', '/d/a', '/d/b');
     const deed = fc.oneof(
       fc.record({ write: name, text: fc.string() }),
       fc.record({ remove: name }),
       fc.record({ rename: name, to: name }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(deed, { maxLength: 30 }), (deeds) => {
         const files = fresh();
         files.mkdir('/d');
@@ -203,8 +203,8 @@ describe('files', () => {
     );
   });
 
-  it('have the size of their UTF-8 encoding', () => {
-    fc.assert(
+  it('have the size of their UTF-8 encoding', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'grapheme' }), (text) => {
         expect(utf8Length(text)).toBe(new TextEncoder().encode(text).length);
       }),
@@ -247,8 +247,8 @@ describe('pipes', () => {
   it(
     'transfer everything in order for any sizes of writes and reads, and end with the last writer',
     { tags: 'slow' },
-    () => {
-      fc.assert(
+    async () => {
+      await fc.assert(
         fc.property(
           fc.array(fc.integer({ min: 0, max: 90_000 }), { maxLength: 12 }),
           fc.integer({ min: 1, max: 80_000 }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Host, Process, Program, TerminalMaster } from '../../../../src/emulator/host/index.ts';
 import { cellWidth, lastCharacter } from '../../../../src/emulator/host/index.ts';
@@ -197,8 +197,8 @@ describe('cells', () => {
     expect(lastCharacter('')).toBe('');
   });
 
-  it('are never negative, and add up over characters', { tags: 'slow' }, () => {
-    fc.assert(
+  it('are never negative, and add up over characters', { tags: 'slow' }, async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'binary' }), fc.string({ unit: 'binary' }), (a, b) => {
         expect(cellWidth(a + b)).toBe(cellWidth(a) + cellWidth(b));
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { split } from '../../../../src/emulator/images/sql/script.ts';
 import { createLab, headerOf, runCommand, topologyOf } from '../../../../src/lab/index.ts';
@@ -117,7 +117,7 @@ test.each([
   expect(await feed(client, script)).toContain('is not emulated by Swarmbox');
 });
 
-test('a script is split in the same way wherever a pipe interrupts it', () => {
+test('a script is split in the same way wherever a pipe interrupts it', async () => {
   const piece = fc.constantFrom(
     "select 'a;''b';",
     '-- a; comment\n',
@@ -129,7 +129,7 @@ test('a script is split in the same way wherever a pipe interrupts it', () => {
     '\n',
   );
   const script = fc.array(piece).map((pieces) => pieces.join(' ').replaceAll('1 copy', '1; copy'));
-  fc.assert(
+  await fc.assert(
     fc.property(script, fc.nat(), (text, n) => {
       const at = n % (text.length + 1);
       const first = split(text.slice(0, at), 'postgres', false);

@@ -12,7 +12,7 @@ const exists = (name: string): boolean => {
   return ref !== undefined && hub.find(ref.name, ref.tag ?? 'latest') !== undefined;
 };
 
-it('the table of images is current (npx node scripts/generate/image-table.ts)', () => {
+it('the table of images is current (node scripts/generate/image-table.ts)', () => {
   expect(readFileSync(target, 'utf8')).toBe(table());
 });
 

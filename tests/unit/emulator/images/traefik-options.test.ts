@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { decode, entry, flagEntries } from '../../../../src/emulator/images/traefik/decode.ts';
 import * as tables from '../../../../src/emulator/images/traefik/known-options.ts';
@@ -72,7 +72,7 @@ describe('flags', () => {
   });
 });
 
-it('any labels and rules are either accepted or refused with a message', () => {
+it('any labels and rules are either accepted or refused with a message', async () => {
   const name = fc.constantFrom('http', 'routers', 'middlewares', 'a', 'tls', 'domains[0]', 'headers', 'priority', '');
   const piece = fc.constantFrom('Host', 'PathRegexp', 'ClientIP', '(', ')', '`(`', '`/a`', '&&', '!', ',', ';', ':');
   const survives = (work: () => unknown): void => {
@@ -82,7 +82,7 @@ it('any labels and rules are either accepted or refused with a message', () => {
       expect(error).toBeInstanceOf(BadOption);
     }
   };
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(name), fc.string(), fc.array(piece), (path, value, rule) => {
       survives(() => decode([entry(['http', ...path].join('.'), value)], tables.labelOptions, 305).unsupported);
       for (const syntax of ['v1', 'v2', 'v3']) survives(() => parseRule(rule.join(''), syntax));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   Fabric,
@@ -207,7 +207,7 @@ describe('a connection', () => {
     expect(far.messages).toEqual([]);
   });
 
-  it('delivers a prefix of the messages, in order, however the link is cut and restored', () => {
+  it('delivers a prefix of the messages, in order, however the link is cut and restored', async () => {
     const deeds = fc.array(
       fc.oneof(
         fc.record({ send: fc.nat(99) }),
@@ -217,7 +217,7 @@ describe('a connection', () => {
       ),
       { maxLength: 40 },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(deeds, (list) => {
         const { clock, link, near, far } = connected();
         const sent: number[] = [];

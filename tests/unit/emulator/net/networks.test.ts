@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   Fabric,
@@ -123,10 +123,10 @@ describe('gossip', () => {
 });
 
 describe('a path', () => {
-  it('works exactly if none of its links is cut', () => {
+  it('works exactly if none of its links is cut', async () => {
     const lanes = ['a b', 'a c', 'b a', 'b c', 'c a', 'c b'];
     const cuts = fc.array(fc.constantFrom(...lanes), { maxLength: 3 });
-    fc.assert(
+    await fc.assert(
       fc.property(cuts, (cut) => {
         const { clock, fabric, machines, stations } = wires();
         const [a, b] = machines as [Netns, Netns, Netns];
@@ -188,9 +188,9 @@ describe('a path', () => {
 });
 
 describe('round robin', () => {
-  it('gives all backends the same number of connections, plus or minus one', () => {
+  it('gives all backends the same number of connections, plus or minus one', async () => {
     const stations = wires().stations;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 3 }), fc.nat(40), fc.nat(5), (size, count, before) => {
         const turns = new RoundRobin();
         for (let n = 0; n < before; n++) turns.next('', stations);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { CurlOptions, UsageError } from '../../../../src/emulator/programs/http/curl-options.ts';
 import { machine, run } from '../bash/machine.ts';
@@ -54,9 +54,9 @@ describe('options', () => {
     expect((await shell(`curl ${options}`)).split('\n')[0]).toBe(message);
   });
 
-  it('are either read or refused with a message', () => {
+  it('are either read or refused with a message', async () => {
     const word = fc.oneof(fc.stringMatching(/^-{0,2}(no-)?[a-zA-Z0-9]{0,3}$/), fc.string());
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(word, { maxLength: 4 }), (words) => {
         try {
           new CurlOptions(words);

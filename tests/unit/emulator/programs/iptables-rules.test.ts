@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { IptablesError } from '../../../../src/emulator/programs/firewall/errors.ts';
 import { matchText, ruleText } from '../../../../src/emulator/programs/firewall/listing.ts';
@@ -40,14 +40,14 @@ it.each([
   expect(() => parse(line)).toThrow(message);
 });
 
-it('either refuses a rule, or reads its listing as the same rule', () => {
+it('either refuses a rule, or reads its listing as the same rule', async () => {
   const parts = fc.constantFrom(
     ...'!|-p tcp|-p 17|-p all|-s 10.9.8.7/12|-d 0/0|-i eth+|--dport 80|--sport :9|-m tcp|-m multiport --dports 1,2:3|-m state --state new|-j DROP|-j REJECT|--reject-with tcp-reset|--syn|-m conntrack --ctorigdstport 80|-j LOG|--log-level info|-j MARK --set-mark 7|-g mine|-m ipvs --ipvs|-m|constructor'.split(
       '|',
     ),
   );
   const listed = (line: string): string => ruleText('INPUT', parse(line)).slice('-A INPUT'.length);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(parts, { maxLength: 5 }), (words) => {
       let text: string;
       try {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { readSocketFilter } from '../../../../src/emulator/programs/network/ss-filter.ts';
 import { readPacketFilter } from '../../../../src/emulator/programs/network/tcpdump-filter.ts';
@@ -35,9 +35,9 @@ describe.each([
     expect(matches(text)).toBe(yes.includes(text));
   });
 
-  it('either refuses an expression, or can negate it', () => {
+  it('either refuses an expression, or can negate it', async () => {
     const part = fc.constantFrom(...yes, ...no, ...yes.join(' ').split(' '), 'and', 'or', 'not', '(', 'constructor');
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(part, { minLength: 1, maxLength: 4 }), (parts) => {
         let result: boolean;
         try {

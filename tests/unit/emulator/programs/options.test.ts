@@ -1,6 +1,6 @@
 import { globSync, readFileSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parseDate } from '../../../../src/emulator/programs/shared/date.ts';
 import { program, readOptions } from '../../../../src/emulator/programs/shared/options.ts';
@@ -41,7 +41,7 @@ describe('an option', () => {
       }),
     );
     await fc.assert(
-      fc.asyncProperty(fc.string({ minLength: 1 }), fc.string(), async (value, operand) => {
+      fc.property(fc.string({ minLength: 1 }), fc.string(), async (value, operand) => {
         for (const words of [
           [`-ad${value}`],
           ['-d', value, '-a'],
@@ -58,8 +58,8 @@ describe('an option', () => {
   });
 });
 
-it('reads the dates that date prints', () => {
-  fc.assert(
+it('reads the dates that date prints', async () => {
+  await fc.assert(
     fc.property(
       fc.nat(),
       fc.constantFrom('%c', '%FT%TZ', '%a, %d %b %Y %T %z', '%m/%d/%Y %r', '@%s'),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Chance, mix } from '../../../../src/emulator/sim/index.ts';
 
@@ -50,8 +50,8 @@ describe('chance', () => {
     expect(new Set(all).size).toBe(all.length);
   });
 
-  it('of one owner does not depend on the draws of another', () => {
-    fc.assert(
+  it('of one owner does not depend on the draws of another', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.constantFrom('a', 'b', 'c')), (order) => {
         const chance = new Chance('seed');
         const seen: Record<string, string[]> = { a: [], b: [], c: [] };

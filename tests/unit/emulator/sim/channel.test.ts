@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Channel, ChannelBroken, Clock, run, sleep, type Co } from '../../../../src/emulator/sim/index.ts';
 
@@ -14,8 +14,8 @@ function* collect<T>(channel: Channel<T>, clock: Clock, into: [number, T | undef
 const ignore = (): undefined => undefined;
 
 describe('a channel', () => {
-  it('delivers every item once, in order, for any capacity and speeds', () => {
-    fc.assert(
+  it('delivers every item once, in order, for any capacity and speeds', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.tuple(fc.nat(3), fc.nat(3))),
         fc.oneof(fc.integer({ min: 1, max: 5 }), fc.constant(Infinity)),

@@ -1,10 +1,10 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Clock, Signal } from '../../../../src/emulator/sim/index.ts';
 
 describe('the order of work', () => {
-  it('is by time, then by sequence', () => {
-    fc.assert(
+  it('is by time, then by sequence', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.nat(50), { maxLength: 200 }), (delays) => {
         const clock = new Clock(0);
         const ran: { at: number; nth: number }[] = [];
@@ -29,7 +29,7 @@ describe('the order of work', () => {
     expect(ran).toEqual(['first', 'second', 'third', 'timer']);
   });
 
-  it('does not depend on how the time is divided', () => {
+  it('does not depend on how the time is divided', async () => {
     const transcript = (cuts: readonly number[]): string[] => {
       const clock = new Clock(0);
       const lines: string[] = [];
@@ -47,7 +47,7 @@ describe('the order of work', () => {
       return lines;
     };
     const whole = transcript([]);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.nat(100)), (cuts) => {
         expect(transcript(cuts)).toEqual(whole);
       }),
@@ -76,8 +76,8 @@ describe('the order of work', () => {
 });
 
 describe('cancelling', () => {
-  it('removes only the cancelled timers', () => {
-    fc.assert(
+  it('removes only the cancelled timers', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.record({ at: fc.nat(30), cancelled: fc.boolean() })), (timers) => {
         const clock = new Clock(0);
         const ran: number[] = [];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   civil,
@@ -15,8 +15,8 @@ import {
 const instants = fc.integer({ min: -9e12, max: 9e12 }).map((milliseconds) => milliseconds * 1_000);
 
 describe('the calendar', () => {
-  it('agrees with JavaScript’s Date', () => {
-    fc.assert(
+  it('agrees with JavaScript’s Date', async () => {
+    await fc.assert(
       fc.property(instants, (at) => {
         const date = new Date(at / 1_000);
         expect(civil(at)).toEqual({
@@ -55,8 +55,8 @@ describe('RFC 3339', () => {
     expect(parseRfc3339(text)).toBe(at);
   });
 
-  it('parses its own output', () => {
-    fc.assert(
+  it('parses its own output', async () => {
+    await fc.assert(
       fc.property(instants, fc.nat(999), (at, micros) => {
         expect(parseRfc3339(rfc3339(at + micros))).toBe(at + micros);
       }),

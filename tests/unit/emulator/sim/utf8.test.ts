@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { readable, utf8Length } from '../../../../src/emulator/sim/index.ts';
 import { decodeUtf8, encodeUtf8, Utf8Reader } from '../../../../src/emulator/sim/utf8.ts';
@@ -10,8 +10,8 @@ const nearlyText = fc
   .map(([text, noise, cut]) => Uint8Array.of(...new TextEncoder().encode(text).subarray(cut % 7), ...noise));
 
 describe('bytes as text', () => {
-  it('come out as they went in, and are counted', () => {
-    fc.assert(
+  it('come out as they went in, and are counted', async () => {
+    await fc.assert(
       fc.property(fc.oneof(anyBytes, nearlyText), (bytes) => {
         const text = decodeUtf8(bytes);
         expect(encodeUtf8(text)).toEqual(bytes);
@@ -26,8 +26,8 @@ describe('bytes as text', () => {
     expect(decodeUtf8(Uint8Array.of(0xff, ...new TextEncoder().encode(text)))).toBe(`\udcff${text}`);
   });
 
-  it('are the same in pieces as at once', () => {
-    fc.assert(
+  it('are the same in pieces as at once', async () => {
+    await fc.assert(
       fc.property(fc.oneof(anyBytes, nearlyText), fc.nat(20), fc.nat(20), (bytes, a, b) => {
         const reader = new Utf8Reader();
         const pieces = [bytes.subarray(0, a), bytes.subarray(a, a + b), bytes.subarray(a + b)];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { second } from '../../../../src/emulator/sim/index.ts';
 import type { Task } from '../../../../src/emulator/swarm/index.ts';
@@ -67,8 +67,8 @@ function perform(lab: Cluster, act: Operation): void {
 }
 
 describe('after any changes of a swarm', () => {
-  it('a service has its replicas, with unique slots and addresses, and the same in every run', () => {
-    fc.assert(
+  it('a service has its replicas, with unique slots and addresses, and the same in every run', async () => {
+    await fc.assert(
       fc.property(fc.array(operation, { maxLength: 8 }), fc.string(), (operations, seed) => {
         const play = (): readonly Task[] => {
           const lab = new Cluster(3, seed);

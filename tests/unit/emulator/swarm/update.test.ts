@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { UpdateConfig } from '../../../../src/emulator/api/index.ts';
 import { second } from '../../../../src/emulator/sim/index.ts';
@@ -180,14 +180,14 @@ describe('a rolling update', () => {
     expect(images(lab).every((image) => image === 'crashy')).toBe(true);
   });
 
-  it('pauses exactly when more of its tasks fail than the ratio allows', () => {
+  it('pauses exactly when more of its tasks fail than the ratio allows', async () => {
     const chosen = fc.record({
       replicas: fc.integer({ min: 1, max: 6 }),
       parallelism: fc.nat(3),
       ratio: fc.constantFrom(0, 0.2, 0.5, 1),
       failures: fc.nat(6),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(chosen, ({ replicas, parallelism, ratio, failures }) => {
         const lab = formed(replicas, { Parallelism: parallelism, MaxFailureRatio: ratio, Monitor: 30e9 });
         const old = new Set(lab.tasks('web').map(({ id }) => id));

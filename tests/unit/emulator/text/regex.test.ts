@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { TypedRegExp } from '../../../../src/emulator/text/regex.ts';
 
@@ -39,7 +39,7 @@ describe('TypedRegExp', () => {
     expect([...'xabyb'.matchAll(regex)].map(({ index }) => index)).toEqual([1, 4]);
   });
 
-  it('agrees with JavaScript on random patterns', () => {
+  it('agrees with JavaScript on random patterns', async () => {
     const { pattern } = fc.letrec<{ pattern: string }>((tie) => ({
       pattern: fc.oneof(
         { maxDepth: 4 },
@@ -50,7 +50,7 @@ describe('TypedRegExp', () => {
         tie('pattern').map((a) => `(?:${a}c)*`),
       ),
     }));
-    fc.assert(
+    await fc.assert(
       fc.property(pattern, fc.string({ unit: fc.constantFrom('a', 'b', 'c'), maxLength: 9 }), (source, text) => {
         const expected = new RegExp(source).exec(text);
         expect(new TypedRegExp(source).exec(text)?.[0]).toBe(expected?.[0]);

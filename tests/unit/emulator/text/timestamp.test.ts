@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { minute, second } from '../../../../src/emulator/sim/index.ts';
 import { parseTimestamp } from '../../../../src/emulator/text/timestamp.ts';
@@ -8,9 +8,9 @@ import { parseTimestamp } from '../../../../src/emulator/text/timestamp.ts';
 const now = Date.parse('2026-11-02T09:00:00Z') * 1000;
 const dates = fc.date({ min: new Date('1971-01-01'), max: new Date('2100-01-01'), noInvalidDate: true });
 
-test('a date means the same as in JavaScript, at every precision and with any zone', () => {
+test('a date means the same as in JavaScript, at every precision and with any zone', async () => {
   const lengths = fc.constantFrom(10, 13, 16, 19, 23);
-  fc.assert(
+  await fc.assert(
     fc.property(dates, lengths, fc.constantFrom('', 'Z', '+09:00', '-03:30'), (date, length, zone) => {
       const typed = date.toISOString().slice(0, length);
       const complete = typed + '0000-00-00T00:00:00.000'.slice(length) + (zone || 'Z');
@@ -19,8 +19,8 @@ test('a date means the same as in JavaScript, at every precision and with any zo
   );
 });
 
-test('a date with a slip is read, or refused with a message that quotes it', () => {
-  fc.assert(
+test('a date with a slip is read, or refused with a message that quotes it', async () => {
+  await fc.assert(
     fc.property(dates, fc.nat(23), fc.constantFrom('', ' ', '-', ':', '9', '/', '년'), (date, at, slip) => {
       const iso = date.toISOString();
       const typed = iso.slice(0, at) + slip + iso.slice(at + 1);

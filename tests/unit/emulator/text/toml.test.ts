@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { parseToml, TomlError } from '../../../../src/emulator/text/toml.ts';
 
@@ -25,8 +25,8 @@ it('names the line of an error', () => {
   expect(() => parseToml('a = 1\na = 2')).toThrow("toml: line 2: Key 'a' has already been defined.");
 });
 
-it('reads back any keys and strings', () => {
-  fc.assert(
+it('reads back any keys and strings', async () => {
+  await fc.assert(
     fc.property(fc.dictionary(fc.string(), fc.array(fc.string())), (table) => {
       const text = Object.entries(table).map(([key, value]) => `${JSON.stringify(key)} = ${JSON.stringify(value)}\n`);
       expect(Object.entries(parseToml(text.join('')))).toEqual(Object.entries(table));
@@ -35,9 +35,9 @@ it('reads back any keys and strings', () => {
   );
 });
 
-it('throws nothing but TomlError', () => {
+it('throws nothing but TomlError', async () => {
   const piece = fc.constantFrom('[', ']', '[[a]]', 'a', '.', '=', '"', "'", '1', '{', '}', ',', '\n', '#', '\\', ' ');
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(piece), (pieces) => {
       try {
         parseToml(pieces.join(''));

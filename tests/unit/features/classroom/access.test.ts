@@ -20,7 +20,7 @@ const newKey = 'abcdefghij-_0123456789';
 
 /** A class with an assistant, and a learner who has a lab. */
 async function staffedClass(database?: Database) {
-  const room = await classIn(database ?? (await openSqlite(':memory:')));
+  const room = await classIn(database ?? openSqlite(':memory:'));
   const ann = await room.join('Ann');
   const lab = { batch: 1, lab: 1, header, first: 0, count: 0, since: 0, now: 0, lines: '' };
   await room.post('save', { ...ann, ...lab, heard: 0, hand: false, agreed: false });

@@ -59,7 +59,7 @@ test('a personal link is read as mail and chat programs pass it on', () => {
 });
 
 test('a new link opens the same profile, also after a merge, and a replaced one makes no second learner', async () => {
-  const { join, ask, links, rows, post } = await classIn(await openSqlite(':memory:'));
+  const { join, ask, links, rows, post } = await classIn(openSqlite(':memory:'));
   const [ann, twin] = [await join('Ann'), await join('Ann')];
   switchTo({ profile: 'here', name: twin.name, member: { ...twin, heard: 0 } });
   await ask('merge', { learner: twin.id, into: ann.id });
@@ -101,7 +101,7 @@ test('the previous person’s tab can neither use nor change the next person’s
 test("a learner's token is only in their tab unless the computer is theirs, and their link finds their work", async () => {
   const stored = new Map<string, string>();
   vi.stubGlobal('localStorage', memoryStorage(stored));
-  const { join, post, ask } = await classIn(await openSqlite(':memory:'));
+  const { join, post, ask } = await classIn(openSqlite(':memory:'));
   const [{ token, id }, twin] = [await join('Ann'), await join('Annie')];
   const { person } = await joinByLink(post, token);
   switchTo(person);

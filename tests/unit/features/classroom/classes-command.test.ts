@@ -17,7 +17,7 @@ test("an operator lists a running server's classes, reissues a teacher's link, a
     const { stdout, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' });
     return stdout + stderr;
   };
-  const room = await classIn(await openSqlite(file));
+  const room = await classIn(openSqlite(file));
   const { code } = room;
   await room.join('Ann');
   expect(classes('list')).toMatch(new RegExp(`\\n${code} +1 +1970-01-01 +ended 1970-01-08\\n`));
@@ -33,7 +33,7 @@ test("an operator lists a running server's classes, reissues a teacher's link, a
 });
 
 test('each database has a password of its own, which stays', async () => {
-  const [one, other] = [await openSqlite(':memory:'), await openSqlite(':memory:')];
+  const [one, other] = [openSqlite(':memory:'), openSqlite(':memory:')];
   const [first, again, others] = await Promise.all([one, one, other].map(ownPassword));
   expect([again, others === first]).toEqual([first, false]);
 });

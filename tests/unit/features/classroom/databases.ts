@@ -26,7 +26,7 @@ function sqlite(): Kind {
   let n = 0;
   return {
     name: 'SQLite',
-    open: () => openSqlite(join(folder, `${n}.db`)),
+    open: () => Promise.resolve(join(folder, `${n}.db`)).then(openSqlite),
     empty: () => Promise.resolve(void n++),
     replaceWith: (sql) => {
       const database = new DatabaseSync(join(folder, `${++n}.db`));

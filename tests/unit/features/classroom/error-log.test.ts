@@ -13,7 +13,7 @@ import { Watchers } from '../../../../src/features/classroom/server/watchers.ts'
 /** A class server whose database fails on request. */
 async function startServer() {
   const state = { time: 0, down: [] as ('read' | 'write')[], lines: [] as string[] };
-  const working = await openSqlite(':memory:');
+  const working = openSqlite(':memory:');
   // Node reports a refused connection to a name with several addresses like this, without a message.
   const fail = (): Promise<never> => Promise.reject(Object.assign(new AggregateError([]), { code: 'ECONNREFUSED' }));
   const failing: Database = {

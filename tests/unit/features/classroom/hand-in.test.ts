@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { codesIn, mistypedIn } from '../../../../src/features/classroom/model/chat-log.ts';
 import { cleanName } from '../../../../src/text/clean-name.ts';
@@ -19,7 +19,7 @@ const some: LessonResult = {
 };
 
 describe('a hand-in code', () => {
-  test('has fifteen characters, and contains the results in whatever way it is typed', () => {
+  test('has fifteen characters, and contains the results in whatever way it is typed', async () => {
     const code = codeOf(some);
     expect(code).toMatch(/^[\dA-Z]{5}-[\dA-Z]{5}-[\dA-Z]{5}$/);
     for (const typed of [code, code.toLowerCase(), code.replaceAll('-', ''), ` ${code.replaceAll('-', ' ')} `])
@@ -31,7 +31,7 @@ describe('a hand-in code', () => {
       steps,
       hints: fc.nat({ max: 63 }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(any, (handedIn) => {
         expect(readCode(codeOf(handedIn as LessonResult))).toEqual(handedIn);
       }),

@@ -16,7 +16,7 @@ test('an operator registers an LMS by hand, extends it and removes it', async ()
     return stdout + stderr;
   };
   expect(lti('list')).toContain('Start the class server first');
-  await (await openSqlite(database)).close();
+  await openSqlite(database).close();
 
   expect(lti('invite http://lms.example --address https://class.example')).toContain('LTI needs HTTPS');
   expect(lti('urls --address https://class.example/swarm/')).toContain('https://class.example/swarm/class/lti/login');

@@ -15,7 +15,7 @@ import { activity, ann, ben, ltiRoom, teacher } from './lti-room.ts';
 const all = kinds();
 afterAll(() => Promise.all(all.map(({ leave }) => leave())));
 
-const newRoom = async () => ltiRoom(await openSqlite(':memory:'));
+const newRoom = async () => ltiRoom(openSqlite(':memory:'));
 
 describe.each(all)('on $name', (kind) => {
   const room = async () => {

@@ -116,7 +116,7 @@ const expected: Results = Object.fromEntries(table.map(({ name, marks, sameAs = 
 const asShift = (text: string) => readShiftFile(Buffer.from(text)) as ShiftHandIn | undefined;
 
 async function classWith(rows: typeof table) {
-  const room = await classIn(await openSqlite(join(mkdtempSync(join(folder, 'class-')), 'class.db')), { findLesson });
+  const room = await classIn(openSqlite(join(mkdtempSync(join(folder, 'class-')), 'class.db')), { findLesson });
   for (const { name, text } of rows) {
     const [shifted, file] = [asShift(text), readHandIn(text)!];
     const work = shifted

@@ -110,7 +110,7 @@ test('a running server’s backup restores its classes', async () => {
   const { post } = await start({ file: at('class.db') });
   const teacher = await post<Teacher>('create', {});
   await post('join', { code: teacher.code, name: 'Ada' });
-  await backUp(at('class.db'), at('backup.db'));
+  backUp(at('class.db'), at('backup.db'));
   await post('delete', teacher);
 
   copyFileSync(at('backup.db'), at('restored.db'));
@@ -124,7 +124,7 @@ test('restoring a backup revives no link that was replaced or withdrawn since', 
   const [ann, ben] = [await post<JoinAnswer>('join', teacher), await post<JoinAnswer>('join', { code: teacher.code })];
   await post('replace-assistant', teacher);
   const assistant = { ...teacher, ...(await post<Teacher>('assistant', teacher)) };
-  await backUp(at('class.db'), at('restored.db'));
+  backUp(at('class.db'), at('restored.db'));
   await post('replace-link', { ...teacher, learner: ben.id });
   await post('withdraw-assistant', teacher);
   const newKey = 'abcdefghij-_0123456789';
@@ -138,18 +138,18 @@ test('restoring a backup revives no link that was replaced or withdrawn since', 
   expect(await restored.post('board', { ...teacher, key: newKey })).toMatchObject({ whole: true });
 });
 
-test('a backup never creates, upgrades or overwrites a database', async () => {
+test('a backup never creates, upgrades or overwrites a database', () => {
   const old = new DatabaseSync(at('old.db'));
   old.exec('CREATE TABLE schema_version AS SELECT 1 AS version; CREATE TABLE learners (id)');
   old.close();
   const before = readFileSync(at('old.db'));
   writeFileSync(at('empty.db'), '');
-  await backUp(at('old.db'), at('copy.db'));
-  await expect(backUp(at('old.db'), at('copy.db'))).rejects.toThrow('already exists');
-  await expect(backUp(at('old.db'), at('no/copy.db'))).rejects.toThrow('The folder');
-  await expect(backUp(at('missing.db'), at('new.db'))).rejects.toThrow("doesn't exist");
-  await expect(backUp(at('empty.db'), at('new.db'))).rejects.toThrow("isn't a class server's database");
-  await expect(backUp('postgres://db/class', at('new.db'))).rejects.toThrow('pg_dump');
+  backUp(at('old.db'), at('copy.db'));
+  expect(() => backUp(at('old.db'), at('copy.db'))).toThrow('already exists');
+  expect(() => backUp(at('old.db'), at('no/copy.db'))).toThrow('The folder');
+  expect(() => backUp(at('missing.db'), at('new.db'))).toThrow("doesn't exist");
+  expect(() => backUp(at('empty.db'), at('new.db'))).toThrow("isn't a class server's database");
+  expect(() => backUp('postgres://db/class', at('new.db'))).toThrow('pg_dump');
   expect(readdirSync(folder).sort()).toEqual(['copy.db', 'empty.db', 'old.db']);
   expect(readFileSync(at('old.db'))).toEqual(before);
 });

@@ -19,7 +19,7 @@ it('shares the points among the parts, and otherwise gives one for each', () => 
 });
 
 it('keeps the share of an override when the points change', async () => {
-  const { ask, post, join } = await classIn(await openSqlite(':memory:'), { findLesson: lessonFinder() });
+  const { ask, post, join } = await classIn(openSqlite(':memory:'), { findLesson: lessonFinder() });
   const { id: learner, token } = await join('Ann');
   const item = 'shop-servers';
   const marks = async (): Promise<unknown> => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   columnsFor,
@@ -28,7 +28,7 @@ test.each([
   ['Ann,Lee\nBen,Cho', { first: 0, last: 1 }],
   ['Wer,Wo,Kennung\nAnn Lee,Bonn,007\nBen Cho,Ulm,008', { name: 0 }],
 ])('asks which column has the names in %j, and follows the answer', async (text, columns) => {
-  const draft = new RosterDraft((await classIn(await openSqlite(':memory:'))).ask);
+  const draft = new RosterDraft((await classIn(openSqlite(':memory:'))).ask);
   await draft.open(new Blob([text]));
   expect([draft.question, draft.preview.value, draft.failure.value]).toEqual(['whichColumn', undefined, undefined]);
   await draft.setLayout(0, { ...draft.source.value!.layouts[0]!, columns });
@@ -36,7 +36,7 @@ test.each([
 });
 
 test('a wrong column can be corrected after its error, and a slow preview never replaces a newer one', async () => {
-  const draft = new RosterDraft((await classIn(await openSqlite(':memory:'))).ask);
+  const draft = new RosterDraft((await classIn(openSqlite(':memory:'))).ask);
   await draft.open(new Blob(['Name,Mail,Nickname\nAnn,Room 3,Annie']));
   expect(draft.failure.value).toMatchObject({ fault: 'badEmail' });
   const layout = draft.source.value!.layouts[0]!;
@@ -48,9 +48,9 @@ test('a wrong column can be corrected after its error, and a slow preview never 
   expect(draft.preview.value).toBeUndefined();
 });
 
-test('every column with text is either imported or named as unused', () => {
+test('every column with text is either imported or named as unused', async () => {
   const headings = ['Name', 'First name', 'Surname', 'Email', 'Home mail', 'Staff ID', 'Phone', '부서명', '비고', ''];
-  fc.assert(
+  await fc.assert(
     fc.property(fc.shuffledSubarray(headings, { minLength: 1 }), (chosen) => {
       const cells = chosen.map((heading, i) => (/mail/.test(heading) ? `cell${i}@example.org` : `cell${i}x`));
       const sheet = { name: '', rows: [chosen, cells] };
@@ -113,7 +113,7 @@ test.each([
   ['euc-kr', 'Name\nAnn Lee\n\xc0\xcc \xbc\xd6', ['Ann Lee', '이 솔']],
   ['windows-1250', 'Name\n\xa3ukasz', ['Łukasz']],
 ] as const)('a roster in %s is read only once the teacher has said so', async (encoding, bytes, names) => {
-  const draft = new RosterDraft((await classIn(await openSqlite(':memory:'))).ask);
+  const draft = new RosterDraft((await classIn(openSqlite(':memory:'))).ask);
   await draft.open(new Blob([Buffer.from(bytes, 'latin1')]));
   expect([draft.question, draft.preview.value]).toEqual(['whichEncoding', undefined]);
   await draft.open(draft.legacy.value!.file, encoding);
@@ -145,7 +145,7 @@ test.each([
 test('no format loses a digit unnoticed', async () => {
   const code = fc.string({ unit: fc.constantFrom(...'0#?,.;-"\\_*@[]<=S '.split('')) });
   await fc.assert(
-    fc.asyncProperty(fc.integer({ min: 1 }), code, async (value, format) => {
+    fc.property(fc.integer({ min: 1 }), code, async (value, format) => {
       // A number that is too large for its date format is refused.
       const shown = await idIn(format, value).catch(String);
       expect(shown).toMatch(new RegExp(`${[...String(value)].join('.*')}|rounded.*####`));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { strToU8, zipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import { RosterError } from '../../../../src/features/classroom/model/roster/error.ts';
@@ -103,7 +103,7 @@ test('a roster has the same people however it’s saved, and each matches only t
     encoding: fc.constantFrom('utf8', 'utf16le'),
   });
   await fc.assert(
-    fc.asyncProperty(saving, async ({ names, headings, order, above, below, delimiter, newline, encoding }) => {
+    fc.property(saving, async ({ names, headings, order, above, below, delimiter, newline, encoding }) => {
       const people = names.map((name, i) => ({ name, identity: { studentId: `00${i}`, email: `${i}@example.org` } }));
       const table = [headings, ...people.map(({ name, identity }) => [name, identity.studentId, identity.email])];
       const quote = (cell: string) =>
@@ -126,7 +126,7 @@ test('a damaged workbook is either read or refused with a reason', async () => {
       return error instanceof RosterError || error instanceof EncodingError;
     }
   };
-  expect(
-    (await fc.check(fc.asyncProperty(fc.nat(workbook.length - 1), fc.nat(255), isHandled), { seed: 7 })).counterexample,
-  ).toBeNull();
+  await expect(
+    fc.assert(fc.property(fc.nat(workbook.length - 1), fc.nat(255), isHandled), { seed: 7 }),
+  ).resolves.toBeUndefined();
 });

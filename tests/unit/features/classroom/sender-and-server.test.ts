@@ -26,7 +26,7 @@ type Post = ClassConnection['post'];
 
 /** A class server with one learner. With `proxyLimit`, larger bodies are refused as by nginx, with a page of HTML. */
 async function startClass(proxyLimit = Infinity) {
-  const database = await openSqlite(':memory:');
+  const database = openSqlite(':memory:');
   const classes = new Classes(database);
   const watchers = new Watchers(classes, database);
   const { handle } = createClassServer({ classes, watchers, address: () => undefined, behindProxy: false });

@@ -11,7 +11,7 @@ const all = kinds();
 afterAll(() => Promise.all(all.map((kind) => kind.leave())));
 
 async function classWithAnn(database?: Database) {
-  const room = await classIn(database ?? (await openSqlite(':memory:')));
+  const room = await classIn(database ?? openSqlite(':memory:'));
   const { id, token } = await room.join('Ann');
   let batch = 0;
   return {

@@ -182,7 +182,7 @@ test("other users can't read the database, even if an earlier release let them",
   const folder = mkdtempSync(join(tmpdir(), 'class-stored-'));
   const file = join(folder, 'class.db');
   const modesWhileOpen = async (): Promise<string[]> => {
-    const database = await openSqlite(file);
+    const database = openSqlite(file);
     await new Classes(database).create({ keepDays: 1 });
     const modes = readdirSync(folder).map((name) => (statSync(join(folder, name)).mode & 0o777).toString(8));
     await database.close();
@@ -198,7 +198,7 @@ test("other users can't read the database, even if an earlier release let them",
 
 test('the file keeps nothing of a class that has ended', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'class-stored-'));
-  const database = await openSqlite(join(folder, 'class.db'));
+  const database = openSqlite(join(folder, 'class.db'));
   const classes = new Classes(database);
   const { code, key } = await classes.create({ keepDays: 1 });
   await classes.join(code, { name: 'Grace Hopper', language: 'en' });
@@ -211,13 +211,13 @@ test('the file keeps nothing of a class that has ended', async () => {
   rmSync(folder, { recursive: true });
 });
 
-test('a database of a later release is refused, unchanged', async () => {
+test('a database of a later release is refused, unchanged', () => {
   const folder = mkdtempSync(join(tmpdir(), 'class-stored-'));
   const file = join(folder, 'class.db');
   const later = new DatabaseSync(file);
   later.exec('CREATE TABLE schema_version (version INTEGER NOT NULL); INSERT INTO schema_version VALUES (99)');
   later.close();
-  await expect(openSqlite(file)).rejects.toThrow(/newer release.* database version \d+\. .* up to \d+/);
+  expect(() => openSqlite(file)).toThrow(/newer release.* database version \d+\. .* up to \d+/);
   const again = new DatabaseSync(file);
   expect(again.prepare(`SELECT name FROM sqlite_master WHERE type = 'table'`).all()).toEqual([
     { name: 'schema_version' },

@@ -1,6 +1,6 @@
 // @module-tag slow
 import { gunzipSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import { lessonFinder } from '../../../../src/features/classroom/cli/lesson-finder.ts';
 import { ArchiveError, exportClass, importClass } from '../../../../src/features/classroom/model/archive.ts';
@@ -32,7 +32,7 @@ const batch = {
 
 /** A class with something in every table, and its archive. */
 async function fullClass(database?: Database) {
-  const room = await classIn(database ?? (await openSqlite(':memory:')), { findLesson: lessonFinder() });
+  const room = await classIn(database ?? openSqlite(':memory:'), { findLesson: lessonFinder() });
   const [ann, gone] = [await room.join('Ann'), await room.join('Gone')];
   const shift = '1-easy-2-1';
   await room.ask('roster', { people: [{ name: '김지우', identity: { studentId: '007' } }], preview: false });
@@ -103,7 +103,7 @@ describe.each(all)('on $name', (kind) => {
     expect(await room.post('exam', { shift: '1-easy-2-1' })).toEqual({ isRunning: false });
     expect(await contentsOf(room.database)).toEqual(before);
 
-    const target = await classIn(await openSqlite(':memory:'));
+    const target = await classIn(openSqlite(':memory:'));
     target.wait(day);
     await importClass(target.post, await exportClass(room.ask));
     expect(await target.post('rejoin', { token })).toMatchObject({ hasEnded: true });
@@ -164,7 +164,7 @@ describe.each(all)('on $name', (kind) => {
   });
 
   test('an archive has the earlier labs of a learner whose page has never stored its work', async () => {
-    const room = await classIn(await openSqlite(':memory:'));
+    const room = await classIn(openSqlite(':memory:'));
     const ann = await room.join('Ann');
     await room.post('save', { ...ann, ...batch });
     await room.post('save', { ...ann, ...batch, batch: 2, lab: 2, standing: { ...standing, lesson: 'quorum' } });
@@ -214,7 +214,7 @@ test('an archive that is cut anywhere is refused before anything is sent', async
   const { file, text } = await fullClass();
   const post = vi.fn();
   await fc.assert(
-    fc.asyncProperty(fc.constantFrom(file, new Blob([text.trimEnd()])), fc.nat(), (whole, at) =>
+    fc.property(fc.constantFrom(file, new Blob([text.trimEnd()])), fc.nat(), (whole, at) =>
       expect(importClass(post, whole.slice(0, at % whole.size)))
         .rejects.toBeInstanceOf(ArchiveError)
         .then(() => true),
@@ -225,7 +225,7 @@ test('an archive that is cut anywhere is refused before anything is sent', async
 });
 
 test("a page that has heard more actions than a restored database has doesn't skip the next ones", async () => {
-  const room = await classIn(await openSqlite(':memory:'));
+  const room = await classIn(openSqlite(':memory:'));
   const { token } = await room.join('Ann');
   const onActions = vi.fn();
   let hand = false;

@@ -7,7 +7,7 @@ afterEach(() => vi.useRealTimers());
 
 test('a slow read of a class does not replace newer rows on the board', async () => {
   vi.useFakeTimers({ toFake: ['setTimeout'] });
-  const database = await openSqlite(':memory:');
+  const database = openSqlite(':memory:');
   const classes = new Classes(database);
   const { code, key } = await classes.create({ keepDays: 1 });
   const before = await classes.rows(code);

@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { LabStore } from '../../../../src/client/storage/lab-store.ts';
 import { MemoryBackend } from '../../../../src/client/storage/memory.ts';
@@ -17,7 +17,7 @@ const keysIn = (lab: SavedLab | undefined) =>
   lab?.lines.map(({ input }) => ('data' in input ? input.data : '')).join('');
 
 async function twoDevices() {
-  const { join, post, database } = await classIn(await openSqlite(':memory:'));
+  const { join, post, database } = await classIn(openSqlite(':memory:'));
   const { id, token } = await join('Ann');
   const network = { losesReceipts: false, requests: [] as string[] };
   const device = () => {
@@ -155,7 +155,7 @@ test('whatever two devices do, they end up with all that was solved and the same
     fc.nat(5),
   );
   await fc.assert(
-    fc.asyncProperty(fc.array(move, { maxLength: 30, size: 'max' }), async (moves) => {
+    fc.property(fc.array(move, { maxLength: 30, size: 'max' }), async (moves) => {
       const { settle, network, ...devices } = await twoDevices();
       const solved = new Set<string>();
       for (const [who, what, n] of moves) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   difficulties,
@@ -8,13 +8,13 @@ import {
   parseIncidentId,
 } from '../../../../src/features/on-call/model/id.ts';
 
-test('an ID reads back as it was written', () => {
+test('an ID reads back as it was written', async () => {
   const ids = fc.record({
     version: fc.integer({ min: 1, max: generatorVersion }),
     difficulty: fc.constantFrom(...difficulties),
     seed: fc.integer({ min: 1, max: maxSeed }),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(ids, (id) => {
       expect(parseIncidentId(formatIncidentId(id))).toEqual(id);
     }),

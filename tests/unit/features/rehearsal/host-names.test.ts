@@ -1,10 +1,10 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { hostsIn } from '../../../../src/features/rehearsal/model/findings/host-names.ts';
 import { reported } from './outputs.ts';
 import { stackOf } from './stacks.ts';
 
-test('the host is found in any form of address, whatever the password', () => {
+test('the host is found in any form of address, whatever the password', async () => {
   const address = fc.constantFrom(
     'H',
     'H:5432',
@@ -14,7 +14,7 @@ test('the host is found in any form of address, whatever the password', () => {
     'u:P@tcp(H:1)/a',
     'Host=H;a=P',
   );
-  fc.assert(
+  await fc.assert(
     fc.property(
       address,
       fc.stringMatching(/^[a-z][a-z\d_-]{0,7}$/),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Variables } from '../../../../src/emulator/docker/compose/model/variables.ts';
 import { Failure } from '../../../../src/emulator/docker/failure.ts';
@@ -62,13 +62,13 @@ describe('piped into docker stack deploy', () => {
   });
 });
 
-it('any text is interpolated or refused with a message, and doubled dollar signs are kept', () => {
+it('any text is interpolated or refused with a message, and doubled dollar signs are kept', async () => {
   const piece = fc.constantFrom(...'$ ${ } A B : - + ? = " \' \\ # \n'.split(' '));
   const variables = new Variables(
     (name) => (name === 'A' ? 'a' : undefined),
     () => undefined,
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(piece, { maxLength: 10 }), (pieces) => {
       const text = pieces.join('');
       expect(variables.interpolate(text.replaceAll('$', '$$$$'))).toBe(text);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { createLab, headerOf, runCommand, type Lab } from '../../../../src/lab/index.ts';
 
@@ -127,7 +127,7 @@ it('reads any fixed offset in TZ, which counts westward', async () => {
     fc.integer({ min: 1, max: 14 }),
     fc.constantFrom('', '30', '45'),
   );
-  const property = fc.asyncProperty(fc.stringMatching(/^[A-Z]{3,5}$/), offset, async (name, [sign, hours, minutes]) => {
+  const property = fc.property(fc.stringMatching(/^[A-Z]{3,5}$/), offset, async (name, [sign, hours, minutes]) => {
     const east = `${sign === '-' ? '+' : '-'}${String(hours).padStart(2, '0')}${minutes || '00'}`;
     expect(await typed(`TZ=${name}${sign}${hours}${minutes && `:${minutes}`} date +%Z%z`)).toBe(`${name}${east}\n`);
   });
@@ -146,7 +146,7 @@ it('reads ~/.ssh/config however it is spaced, quoted or capitalized', async () =
       )
       .map((parts) => parts.join(''));
   const file = fc.tuple(setting('host', 'jump'), setting('hostname', 'a'), setting('port', '1'), setting('port', '22'));
-  const property = fc.asyncProperty(file, async (lines) => {
+  const property = fc.property(file, async (lines) => {
     lab.input({ type: 'file.write', host: 'a', path: '/root/.ssh/config', content: lines.join('') });
     expect(await typed('ssh jump')).toMatch(/^ssh: connect to host a port 1: Connection refused\s*$/);
   });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { readFlags } from '../../../../src/emulator/engine/flags.ts';
 import { directivesIn, parseSpan, wordsIn } from '../../../../src/emulator/host/systemd/unit-file.ts';
@@ -91,7 +91,7 @@ describe('units', () => {
   it('work after any sequence of jobs and signals', async () => {
     const jobs = ['start', 'stop', 'restart', 'reload'].map((verb) => `systemctl --no-block ${verb} docker`);
     const steps = fc.constantFrom(...jobs, 'pkill dockerd', 'pkill -9 dockerd', 'sleep 0.3', 'sleep 2');
-    for (const sequence of fc.sample(fc.array(steps, { minLength: 6 }), 25)) {
+    for (const sequence of await fc.sample(fc.array(steps, { minLength: 6 }), { numRuns: 25 })) {
       await typed(`${sequence.join('; ')}; sleep 25; systemctl start docker`);
       expect(
         await typed('systemctl is-active docker; pidof dockerd | wc -w; docker node ls -q | wc -l'),
@@ -138,8 +138,8 @@ describe('a node', () => {
 });
 
 describe('the parsers', () => {
-  it('read what was written', () => {
-    fc.assert(
+  it('read what was written', async () => {
+    await fc.assert(
       fc.property(fc.nat(), fc.array(fc.stringMatching(/^[\w =]+$/), { minLength: 1 }), (n, words) => {
         expect(parseSpan(`2min ${n}s`)).toBe(2 * minute + n * second);
         expect(parseTime(timestamp(n * second), 0)).toBe(n * second);
@@ -150,8 +150,8 @@ describe('the parsers', () => {
     );
   });
 
-  it('never throw', () => {
-    fc.assert(
+  it('never throw', async () => {
+    await fc.assert(
       fc.property(fc.string(), (text) => {
         expect(() => [
           parseTime(text, 0),

@@ -1,5 +1,5 @@
 // @module-tag slow
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { advanceTo, createLab, headerOf, runCommand, type Lab, type RequestView } from '../../../../src/lab/index.ts';
 import { second } from '../../../../src/emulator/sim/index.ts';
@@ -69,7 +69,7 @@ const counted = (heard: readonly string[]): number[] => {
 describe('load balancing', () => {
   it('spreads N connections over R replicas within one of N / R, through every node and by name', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.integer({ min: 1, max: 5 }), fc.integer({ min: 1, max: 12 }), async (replicas, count) => {
+      fc.property(fc.integer({ min: 1, max: 5 }), fc.integer({ min: 1, max: 12 }), async (replicas, count) => {
         const desk = await withWeb(replicas, '-p 8080:80');
         const rows = [
           await answers(desk, count, `curl -s ${address(2)}:8080`),

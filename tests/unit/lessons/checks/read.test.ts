@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { checksDoc, checksDocPath } from '../../../../scripts/generate/checks-doc.ts';
@@ -121,7 +121,7 @@ it('gives every field a predicate that has words in both languages, and a messag
   }
 });
 
-it('either reports a mistake or returns JSON that makes predicates, whatever it is given', () => {
+it('either reports a mistake or returns JSON that makes predicates, whatever it is given', async () => {
   const fields = Object.values(subjects).flatMap((subject) => Object.keys(subject.fields));
   const keys = [...[subjects, combinators, modifiers].flatMap(Object.keys), ...fields, '__proto__', 'constructor'];
   const valid = fc.constantFrom(...[...validChecks()].flatMap(([, checks]) => checks));
@@ -142,11 +142,11 @@ it('either reports a mistake or returns JSON that makes predicates, whatever it 
     expect(JSON.parse(JSON.stringify(calls))).toStrictEqual(calls);
     for (const call of calls) expect(makeCheck(call, library).name).not.toBe('');
   });
-  fc.assert(property, { seed: 32, numRuns: 1000 });
+  await fc.assert(property, { seed: 32, numRuns: 1000 });
 });
 
 describe('the reference', () => {
-  it('is current: run `npx node scripts/generate/checks-doc.ts`', () => {
+  it('is current: run `node scripts/generate/checks-doc.ts`', () => {
     expect(readFileSync(checksDocPath, 'utf8')).toBe(checksDoc());
   });
 

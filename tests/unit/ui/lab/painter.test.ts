@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { lastRows, textFrom } from '../../../../src/ui/lab/terminal/screen/buffer-lines.ts';
 import { Painter } from '../../../../src/ui/lab/terminal/screen/painter.ts';
@@ -126,7 +126,7 @@ test('finds the row of a command after both terminals have dropped old lines', (
   expect(rows()[painter.rowOf(model.lastCommand(), display.buffer.active.length)]).toBe(`${prompt}ls`);
 });
 
-test('painting piece by piece shows the same as painting once', () => {
+test('painting piece by piece shows the same as painting once', async () => {
   const pieces = [
     'word ',
     '한글',
@@ -138,7 +138,7 @@ test('painting piece by piece shows the same as painting once', () => {
     'AA   BB   ERROR\n',
     'a    b    ',
   ];
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.constantFrom(...pieces), { minLength: 1, maxLength: 40, size: 'max' }), (output) => {
       const [stepwise, once] = [open(24, { rows: 8 }), open(24, { rows: 8 })];
       stepwise.write(...output);

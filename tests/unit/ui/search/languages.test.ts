@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { createSearch, type SearchResult } from '../../../../src/ui/search/search.ts';
 
@@ -68,7 +68,7 @@ test('a long line without spaces is cut around the match, between characters', (
   expect(excerpt.join('|')).toMatch(/^… 𠮷{10,50}\|副本\|𠮷{10,100} …$/u);
 });
 
-test('any text is found by itself, and its excerpt changes nothing in it', () => {
+test('any text is found by itself, and its excerpt changes nothing in it', async () => {
   const unit = fc.oneof(
     fc.constantFrom(...Array.from('aİß.-([\\ レﾌﾟー副𠮷한กำकिال\u0301\u200d')),
     fc.string({ unit: 'grapheme', maxLength: 1 }),
@@ -77,5 +77,5 @@ test('any text is found by itself, and its excerpt changes nothing in it', () =>
     const text = `needle ${some} end`;
     expect(searchIn(text, text)?.excerpt.join('')).toBe(text);
   });
-  fc.assert(property, { numRuns: 50 });
+  await fc.assert(property, { numRuns: 50 });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   printProject,
@@ -107,7 +107,7 @@ it('refuses includes that multiply', () => {
   });
 });
 
-it('any two files are refused with a message, or give a project whose printed form reads as the same', () => {
+it('any two files are refused with a message, or give a project whose printed form reads as the same', async () => {
   const key = fc.constantFrom(
     ...'build command depends_on deploy devices dns environment extends extra_hosts gpus healthcheck labels links logging networks ports tmpfs ulimits user volumes x-y'.split(
       ' ',
@@ -127,7 +127,7 @@ it('any two files are refused with a message, or give a project whose printed fo
   const printed = (result: ProjectResult): string =>
     result.ok ? printProject(result.project, 'json') : result.message;
   let accepted = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(keys, keys, (base, over) => {
       const result = read({
         'compose.yaml': `services: {b: {image: b}, a: {image: a, ${base}}}`,

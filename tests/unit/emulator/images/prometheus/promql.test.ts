@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { atan2 } from '../../../../../src/emulator/images/prometheus/promql/atan2.ts';
 import { evaluate } from '../../../../../src/emulator/images/prometheus/promql/evaluate.ts';
@@ -147,13 +147,13 @@ describe('mistakes', () => {
   });
 });
 
-it('any text gives a value or an error in words', () => {
+it('any text gives a value or an error in words', async () => {
   const piece = fc.constantFrom(
     ...'free size requests_total sum rate absent topk by without on ignoring group_left bool offset and or unless ( ) { } [ ] , = =~ != > - + * / ^ % 5m 1 "a" node @ : \' é'.split(
       ' ',
     ),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(piece, { maxLength: 12 }), (pieces) => {
       expect(typeof answer(pieces.join(' '))).toBe('string');
     }),
@@ -161,8 +161,8 @@ it('any text gives a value or an error in words', () => {
   );
 });
 
-it('sums of groups add up to the whole', () => {
-  fc.assert(
+it('sums of groups add up to the whole', async () => {
+  await fc.assert(
     fc.property(
       fc.constantFrom('node', 'job', 'disk'),
       fc.constantFrom('free', 'size', 'requests_total'),
@@ -174,9 +174,9 @@ it('sums of groups add up to the whole', () => {
   );
 });
 
-it('atan2 agrees with that of JavaScript, apart from rounding', () => {
+it('atan2 agrees with that of JavaScript, apart from rounding', async () => {
   const number = fc.oneof(fc.double({ noNaN: true }), fc.integer({ min: -9, max: 9 }));
-  fc.assert(
+  await fc.assert(
     fc.property(number, number, (y, x) => {
       expect(atan2(y, x)).toBeCloseTo(Math.atan2(y, x), 14);
     }),

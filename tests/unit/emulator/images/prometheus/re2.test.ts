@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { Pattern, PatternError } from '../../../../../src/emulator/images/prometheus/re2.ts';
 
@@ -43,9 +43,9 @@ it.each([
   expect(() => Pattern.asWritten(source)).toThrow(`error parsing regexp: ${why}`);
 });
 
-it('agrees with JavaScript on the syntax that both have', () => {
+it('agrees with JavaScript on the syntax that both have', async () => {
   const piece = fc.constantFrom(...'a b . | ( ) (?: * + ? {2} [ab] [^a] \\d \\W \\b ^ $'.split(' '));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(piece, { maxLength: 6 }), fc.stringMatching(/^[ab1 ]{0,3}$/), (pieces, text) => {
       const source = pieces.join('');
       try {

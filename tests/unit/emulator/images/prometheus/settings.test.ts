@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { SettingsError } from '../../../../../src/emulator/images/prometheus/config/decode.ts';
 import { readRules } from '../../../../../src/emulator/images/prometheus/config/rule-file.ts';
@@ -46,7 +46,7 @@ describe('prometheus.yml', () => {
     expect(jobs.map(({ name, path }) => name + path)).toEqual(['a/m', 'b/m']);
   });
 
-  it('is either read or refused with a message', () => {
+  it('is either read or refused with a message', async () => {
     const key = fc.constantFrom(
       ...'job_name static_configs dns_sd_configs relabel_configs targets params action regex <<'.split(' '),
     );
@@ -58,7 +58,7 @@ describe('prometheus.yml', () => {
         fc.dictionary(key, tie('value'), { maxKeys: 2 }),
       ),
     }));
-    fc.assert(
+    await fc.assert(
       fc.property(key, value, (name, content) => {
         try {
           readSettings(withJob(`${name}: ${JSON.stringify(content)}`));
@@ -149,11 +149,11 @@ describe('flags', () => {
     expect(options('-config.file=a -storage.local.path=/p', '1.4.1')).toMatchObject({ configFile: 'a' });
   });
 
-  it('are either read or refused with a message', () => {
+  it('are either read or refused with a message', async () => {
     const word = fc.constantFrom(
       ...'-- - --no- --log.level --agent --no-agent --web.listen-address :1 warn -x --=x'.split(' '),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(word, { maxLength: 4 }), (words) => {
         try {
           serverOptions(words, '3.5.0');

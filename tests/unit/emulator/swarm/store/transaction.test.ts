@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Task } from '../../../../../src/emulator/swarm/index.ts';
 import { Tables } from '../../../../../src/emulator/swarm/store/tables.ts';
@@ -50,8 +50,8 @@ function expectSound(view: Pick<Transaction, 'all' | 'tasksOf' | 'tasksOn' | 'ta
     );
 }
 
-test('every index of tasks agrees with the list of all tasks, before and after a commit', () => {
-  fc.assert(
+test('every index of tasks agrees with the list of all tasks, before and after a commit', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.array(write, { maxLength: 6 }), { maxLength: 6 }), (rounds) => {
       const tables = new Tables();
       const committed = (): Transaction => new Transaction(tables, 0, 0);

@@ -1,5 +1,5 @@
 // @module-tag slow
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   readShiftFile,
@@ -90,8 +90,8 @@ describe("a shift's hand-in file", () => {
       }),
     ));
 
-  it('is told apart from other files', () => {
-    fc.assert(fc.property(fc.uint8Array({ maxLength: 500 }), (bytes) => readShiftFile(bytes) === undefined));
+  it('is told apart from other files', async () => {
+    await fc.assert(fc.property(fc.uint8Array({ maxLength: 500 }), (bytes) => readShiftFile(bytes) === undefined));
     expect(read('Swarmbox hand-in 1\nName: Ada\nLesson: jobs\n\n1abc')).toBeUndefined();
     expect(read('Swarmbox shift 1\nName: A')).toBe('damaged');
     expect(read('Swarmbox shift 2\nShift: 1-easy-2-9\n')).toBe('newer');

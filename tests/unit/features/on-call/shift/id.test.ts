@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { maxSeed } from '../../../../../src/features/on-call/model/id.ts';
 import { planIncident } from '../../../../../src/features/on-call/model/plan.ts';

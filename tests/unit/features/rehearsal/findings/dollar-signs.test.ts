@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fillVariables } from '../../../../../src/features/rehearsal/model/variables.ts';
 import { markersIn, reported } from '../outputs.ts';
@@ -36,8 +36,8 @@ const passwords = fc.oneof(
 );
 
 describe('a $ in a password', () => {
-  it('never starts the name of a variable, while the real one beside it is named', () => {
-    fc.assert(
+  it('never starts the name of a variable, while the real one beside it is named', async () => {
+    await fc.assert(
       fc.property(passwords, fc.constantFrom(...places), (password, place) => {
         expect(namedIn({ ...place(password), hostname: '$TAG' })).toEqual(['TAG']);
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Nodes } from 'mdast';
 import remarkGfm from 'remark-gfm';
 import remarkParse from 'remark-parse';
@@ -196,7 +196,7 @@ describe("text from the user's files", () => {
   ];
   const hostile = fc.string({ unit: fc.constantFrom(...pieces), maxLength: 8 });
   /** Tries all pieces at once, and then random combinations. */
-  const always = (check: (text: string) => void, numRuns = 100): void =>
+  const always = (check: (text: string) => void, numRuns = 100): Promise<void> =>
     fc.assert(fc.property(hostile, check), { numRuns, examples: [[pieces.join('')], [pieces.join('\n')]] });
   const controls = /[^\P{Cc}\n]|[\u202e\u2028]/u;
 
@@ -207,11 +207,11 @@ describe("text from the user's files", () => {
     nodes.flatMap(({ type }) => (type === 'text' || type === 'inlineCode' ? [] : type));
   const structure = (markdown: string): string[] => typesOf(parsed(markdown));
 
-  it('adds no line, escape sequence or CI command to a terminal', () => {
+  it('adds no line, escape sequence or CI command to a terminal', async () => {
     const reportOn = (text: string): string =>
       [false, true].map((all) => textOf(full(text), { all, paths: new Map([['shop.yml', text]]) })).join('');
     const { length } = reportOn('X').split('\n');
-    always((text) => {
+    await always((text) => {
       const report = reportOn(text);
       expect(report.split('\n')).toHaveLength(length);
       for (const output of [report, textOf({ ...empty, refusal: text }, { all: true })]) {
@@ -221,8 +221,8 @@ describe("text from the user's files", () => {
     });
   });
 
-  it('reads the same in Markdown, and mentions nobody', () => {
-    always((text) => {
+  it('reads the same in Markdown, and mentions nobody', async () => {
+    await always((text) => {
       const nodes = parsed(markdownText(text));
       expect(typesOf(nodes).join()).toMatch(/^root(,paragraph)?$/);
       expect(nodes.map((node) => ('value' in node ? node.value : '')).join('')).toBe(terminalText(text).trim());
@@ -230,25 +230,25 @@ describe("text from the user's files", () => {
     }, 400);
   });
 
-  it('stays in its table cell and its code block', () => {
+  it('stays in its table cell and its code block', async () => {
     const expected = structure('| a | b |\n| - | - |\n| x | c |');
-    always((text) => {
+    await always((text) => {
       const table = `| a | b |\n| - | - |\n| ${markdownText(text)} | c |`;
       expect(structure(table)).toEqual(expected);
       expect(structure(`${markdownBlock(text)}\n\nafter`)).toEqual(['root', 'code', 'paragraph']);
     });
   });
 
-  it("doesn't change the structure of the Markdown report", () => {
+  it("doesn't change the structure of the Markdown report", async () => {
     const report = (text: string): string => markdownOf({ ...full(`${text}x`), refusal: text }, { all: true });
     const expected = structure(report(''));
-    always((text) => {
+    await always((text) => {
       expect(structure(report(text))).toEqual(expected);
     }, 10);
   });
 
-  it('comes out of an annotation as it went in', () => {
-    always((text) => {
+  it('comes out of an annotation as it went in', async () => {
+    await always((text) => {
       const line = `::error file=${annotationText(text, 'property')},line=1::${annotationText(text, 'message')}`;
       const [, ...parts] = /^::error file=([^:,]*),line=1::(.*)$/.exec(line) ?? [];
       expect(parts.map(decodeURIComponent)).toEqual([terminalText(text), terminalText(text)]);

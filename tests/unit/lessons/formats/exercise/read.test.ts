@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { advanceTo } from '../../../../../src/lab/index.ts';
 import { readExercise, type Exercise } from '../../../../../src/lessons/formats/exercise/index.ts';
@@ -197,14 +197,14 @@ describe('an exercise', () => {
     expect(mistakes({ images: { a: { tags } } })).toEqual(['images["a"].tags[1]: must be a string ("…"), not 0']);
   });
 
-  it('has a position for whatever JSON.parse refuses', () => {
+  it('has a position for whatever JSON.parse refuses', async () => {
     const json = JSON.stringify(scaling, null, 1);
     const typo = fc.constantFrom(...'",:{}[]\\/\'\n\t\u00a0\u2028-0.e'.split(''), '');
     const property = fc.property(fc.nat(json.length), typo, fc.nat(2), (at, typed, lost) => {
       const text = json.slice(0, at) + typed + json.slice(at + lost);
       expect(/^line \d+, column \d+: /.test(mistakes(text)[0] ?? '')).toBe(!isJson(text));
     });
-    fc.assert(property, { seed: 64, numRuns: 200 });
+    await fc.assert(property, { seed: 64, numRuns: 200 });
   });
 
   it('is told all of its mistakes at once', () => {

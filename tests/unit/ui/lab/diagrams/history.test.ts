@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { second } from '../../../../../src/lab/time.ts';
 import type { Chart, ChartRow } from '../../../../../src/ui/charts/chart.ts';
@@ -311,7 +311,7 @@ const happening = fc.oneof(
 
 test('in random labs, a task’s bar is filled exactly while docker ps lists it', { tags: ['slow'] }, async () => {
   const history = fc.array(fc.tuple(happening, fc.constantFrom(1, 4, 20)), { minLength: 6, maxLength: 6 });
-  const agrees = fc.asyncProperty(history, async (events) => {
+  const agrees = fc.property(history, async (events) => {
     const lab = await withService('--replicas 3 demo/web:1.0');
     for (const [event, seconds] of events) {
       if (typeof event === 'string') await lab.run(event);

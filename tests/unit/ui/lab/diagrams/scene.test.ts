@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { diagramNames } from '../../../../../src/lab/details/names.ts';
 import type { Input } from '../../../../../src/lab/index.ts';
@@ -95,7 +95,7 @@ async function listedOn(lab: DrawnLab, host: string) {
 test('in random labs, the diagrams agree with docker ps, network ls and volume ls', { tags: ['slow'] }, async () => {
   let compared = 0;
   const history = fc.array(fc.tuple(action, fc.constantFrom(0, 3, 25)), { minLength: 6, maxLength: 6 });
-  const agrees = fc.asyncProperty(history, async (actions) => {
+  const agrees = fc.property(history, async (actions) => {
     const lab = DrawnLab.of(3);
     await lab.run(`docker network create -d overlay front; docker network create -d overlay --attachable back
       echo x | docker secret create key -
@@ -212,9 +212,9 @@ test('many replicas on one host are counted', async () => {
   ]);
 });
 
-test('whoever comes and goes, the others keep their seats', () => {
+test('whoever comes and goes, the others keep their seats', async () => {
   const crowds = fc.array(fc.shuffledSubarray(['a', 'b', 'c', 'd', 'e']));
-  fc.assert(
+  await fc.assert(
     fc.property(crowds, (each) => {
       let seats: (string | undefined)[] = [];
       for (const ids of each) {
