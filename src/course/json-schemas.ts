@@ -8,7 +8,10 @@ const convert = (schema: z.core.$ZodType): Record<string, unknown> =>
   z.toJSONSchema(schema, { target: 'draft-7', io: 'input' });
 
 /** A schema for use inside another. */
-const nested = (schema: z.core.$ZodType): Record<string, unknown> => ({ ...convert(schema), $schema: undefined });
+function nested(schema: z.core.$ZodType): Record<string, unknown> {
+  const { $schema: _, ...rest } = convert(schema);
+  return rest;
+}
 
 /** The JSON Schemas that give editors completion for a course's YAML, by their file name in `public/schemas/`. */
 export function jsonSchemas(): Record<string, unknown> {
