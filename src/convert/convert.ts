@@ -4,7 +4,7 @@ import { withoutSecrets } from '../sharing/secrets/index.ts';
 import { projectIn, relative } from './folder.ts';
 import { labelCommands, networkCommands, outsideFile } from './output/commands.ts';
 import { guide } from './output/guide.ts';
-import { firstRelease, variablesFile } from './output/shell.ts';
+import { variablesFile } from './output/shell.ts';
 import { stackFile } from './output/stack-file.ts';
 import { Plan, swarmName, type Draft } from './plan.ts';
 import { fates, keysWith } from './rules/fates.ts';
@@ -52,7 +52,7 @@ function applyRules(plan: Plan): void {
       out: {},
       deploy: {},
       constraints: new Set(),
-      writesData: false,
+      needsOneWriter: false,
       isJob: false,
     };
     draft.isJob = isOneOff(plan, draft);
@@ -63,6 +63,8 @@ function applyRules(plan: Plan): void {
       rule(plan, draft);
   convertNetworks(plan);
   convertTraefik(plan);
+  const servers = [...plan.drafts.values()].filter(({ isJob }) => !isJob);
+  if (servers.length > 0 && servers.every(({ constraints }) => constraints.has(plan.pin))) plan.note('all-pinned', []);
   noteLeftOut(plan);
   for (const name of plan.variables.unset) plan.gather('unset-variable', [], name);
   plan.noteGathered();
@@ -81,8 +83,10 @@ function wrongChoice({ changes, options }: Plan): Refusal | undefined {
 }
 
 /** Converts a Compose project to a stack. It only reads `folder`. Choices for decisions that don't come up are ignored. */
-export function convert(folder: Folder, options: Options = {}): Conversion | Refusal {
-  const { name, registry } = options;
+export function convert(folder: Folder, given: Options = {}): Conversion | Refusal {
+  const { name } = given;
+  const registry = given.registry?.replace(/\/+$/, '');
+  const options = registry === undefined ? given : { ...given, registry };
   if (name !== undefined && (swarmName(name) !== name || name.length > 30)) return refusal(refusalWords.name, { name });
   if (registry !== undefined && !/^[a-z\d][a-z\d.-]*(:\d+)?(\/[a-z\d][a-z\d._-]*)*$/.test(registry))
     return refusal(refusalWords.registry);
@@ -131,7 +135,6 @@ export function convert(folder: Folder, options: Options = {}): Conversion | Ref
       file('DEPLOY.md', guide(plan, changes, { isCopied, isRemote })),
       file('variables.sh', variables.text, true),
       file('.gitignore', ignoreFile),
-      ...(work.builds.size > 0 ? [file('release.txt', `${firstRelease}\n`)] : []),
       ...(work.outside.size > 0 ? [file('outside.yml', outsideFile(plan))] : []),
       ...plan.files,
     ],

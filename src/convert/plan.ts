@@ -19,7 +19,7 @@ export interface Draft {
   readonly out: Fields;
   readonly deploy: Fields;
   readonly constraints: Set<string>;
-  writesData: boolean;
+  needsOneWriter: boolean;
   isJob: boolean;
 }
 

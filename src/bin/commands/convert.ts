@@ -5,6 +5,7 @@ import { convert, type Options } from '../../convert/index.ts';
 import { listLines } from '../../convert/output/list.ts';
 import { listWords as words } from '../../convert/words/list.ts';
 import { languages, say } from '../../i18n/text.ts';
+import { shellWord } from '../../shell/shell-word.ts';
 import { terminalText } from '../../text/escape.ts';
 import { diskFolder } from '../shared/disk-folder.ts';
 import { fileAtRisk, writeResult } from '../shared/result-folder.ts';
@@ -60,7 +61,7 @@ const options: Options = {
   language,
   out: diskFolder(out).directory,
   ...(values.name !== undefined && { name: values.name }),
-  ...(values.registry !== undefined && { registry: values.registry.replace(/\/+$/, '') }),
+  ...(values.registry !== undefined && { registry: values.registry }),
 };
 
 try {
@@ -86,7 +87,11 @@ try {
     '',
     comparison.summary[language],
   ];
-  if (isReady) lines.push(say(words.ready, { name, file: join(out, 'DEPLOY.md') })[language]);
+  if (isReady)
+    lines.push(
+      say(words.ready, { name, file: join(out, 'DEPLOY.md') })[language],
+      `  (cd ${shellWord(out)} && . ./variables.sh && npx --no -- swarmbox rehearse --name ${name} stack.yml)`,
+    );
   if (open.length > 0) {
     lines.push('', words.open[language], ...listLines(changes.slice(0, open.length), language));
     lines.push('', say(words.notReady, { file: join(out, 'stack.yml') })[language]);

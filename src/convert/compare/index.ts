@@ -4,7 +4,7 @@ import type { ComposeProject } from '../../lab/rules/compose-project.ts';
 import { StandInServers } from '../../lab/stand-ins/servers.ts';
 import { withoutSecrets } from '../../sharing/secrets/index.ts';
 import { quoted } from '../../shell/shell-word.ts';
-import { projectIn, unknownHome } from '../folder.ts';
+import { projectIn, textIn, unknownHome } from '../folder.ts';
 import type { Conversion, Folder, Options } from '../types.ts';
 import { comparisonWords as words } from '../words/comparison.ts';
 import { differencesOf, type Difference } from './differences.ts';
@@ -12,8 +12,8 @@ import { composeFile, filePaths, isStarted, onLinux, resourceVariables, writePro
 import { stackFolder, writeStack } from './under-swarm.ts';
 
 export interface Comparison {
-  /** `same`: the list explains every difference. `incomplete`: the project didn't run. `fault`: our bug. */
-  readonly verdict: 'same' | 'incomplete' | 'fault';
+  /** `same`: the list explains every difference. `incomplete`: one side didn't run. `edited`: the owner's edits make a difference. `fault`: our bug. */
+  readonly verdict: 'same' | 'incomplete' | 'edited' | 'fault';
   readonly summary: Text;
   readonly differences: readonly Difference[];
 }
@@ -50,18 +50,23 @@ const withVariables = (variables: Readonly<Record<string, string>>, commands: re
  * Runs a project under the emulated Compose, moves it to the swarm on the same server, and compares what each container gets.
  *
  * @param conversion the result of `convert` for the same folder and options. Open decisions count as their first choice
+ * @param stack the owner's version of stack.yml
  */
 export async function compare(
   folder: Folder,
   options: Options,
   conversion: Conversion,
-  engine: EngineChoice = 29,
+  { engine = 29, stack }: { readonly engine?: EngineChoice; readonly stack?: string } = {},
 ): Promise<Comparison> {
+  const written = textIn(conversion.files.find(({ path }) => path === 'stack.yml')!.content)!;
+  const isEdited = stack !== undefined && stack !== written;
   const failed = (verdict: Comparison['verdict'], template: Text, message: string): Comparison => ({
     verdict,
     summary: say(template, { message: withoutSecrets(message) }),
     differences: [],
   });
+  const refused = (message: string): Comparison =>
+    isEdited ? failed('incomplete', words.editRefused, message) : failed('fault', words.refused, message);
   const read = projectIn(folder, options);
   if (!read.ok) return failed('incomplete', words.incomplete, read.message);
   const { project } = read;
@@ -89,22 +94,22 @@ export async function compare(
     STACK_PROJECT: onLinux(folder.directory),
     STACK_REGISTRY: 'registry',
   };
-  const commands = [`cd ${stackFolder}`, ...writeStack(servers, conversion, project)];
+  const commands = [`cd ${stackFolder}`, ...writeStack(servers, conversion, stack ?? written, project)];
   const error = inStack.size > 0 ? await servers.run(withVariables(variables, commands)) : undefined;
-  if (error !== undefined) return failed('fault', words.refused, error);
+  if (error !== undefined) return refused(error);
   await servers.awaitContainers(started.filter((name) => Object.hasOwn(conversion.services, name)).length);
   const serviceOf = (labels: Readonly<Record<string, string>>): string =>
     inStack.get(labels['com.docker.swarm.service.name'] ?? '') ?? '';
   const after = servers.facts({ names, paths, serviceOf });
   for (const [service, name] of inStack)
-    if (before.has(name) && !after.has(name))
-      return failed('fault', words.refused, `${name}: ${servers.errorOf(service) ?? 'no task'}`);
+    if (before.has(name) && !after.has(name) && !isEdited)
+      return refused(`${name}: ${servers.errorOf(service) ?? 'no task'}`);
 
   const differences = differencesOf(before, after, conversion.changes);
   const unlisted = differences.flatMap(({ service, aspect, subject, isListed }) =>
     isListed ? [] : `${service} (${aspect}: ${subject})`,
   );
-  return unlisted.length === 0
-    ? { verdict: 'same', summary: words.same, differences }
-    : { verdict: 'fault', summary: say(words.fault, { names: unlisted.join(', ') }), differences };
+  if (unlisted.length === 0) return { verdict: 'same', summary: words.same, differences };
+  const verdict = isEdited ? 'edited' : 'fault';
+  return { verdict, summary: say(words[verdict], { names: unlisted.join(', ') }), differences };
 }

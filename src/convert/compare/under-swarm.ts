@@ -1,7 +1,6 @@
 import { isMap, isScalar, parseDocument, type Document } from 'yaml';
 import { standInImage, StandInServers } from '../../lab/stand-ins/servers.ts';
 import { shellWord } from '../../shell/shell-word.ts';
-import { textIn } from '../folder.ts';
 import { pinOf } from '../plan.ts';
 import type { Conversion } from '../types.ts';
 import { isStarted, madeUp } from './under-compose.ts';
@@ -19,6 +18,8 @@ function keysOf(document: Document, section: string): unknown[] {
 /** The stack file without what needs the owner's images, nodes and plugins. The rest keeps its notation. */
 function reduced(text: string, { name, services }: Conversion, project: ComposeProject): string {
   const document = parseDocument(text, { version: '1.1' });
+  // Docker says what's wrong with it.
+  if (document.errors.length > 0 || !isMap(document.contents)) return text;
   const remove = (...path: unknown[]): boolean => document.hasIn(path) && document.deleteIn(path);
   const replace = (path: unknown[], value: unknown): void => {
     if (document.hasIn(path)) document.setIn(path, value);
@@ -26,6 +27,7 @@ function reduced(text: string, { name, services }: Conversion, project: ComposeP
   remove('open-decisions');
   for (const [before, service] of Object.entries(services)) {
     const at = ['services', service];
+    if (!isMap(document.getIn(at))) continue;
     const isPinned = String(document.getIn([...at, 'deploy', 'placement', 'constraints'])).includes(pinOf(name));
     const constraints = [isPinned ? pinOf(name) : `node.hostname == ${StandInServers.other}`];
     document.setIn([...at, 'image'], standInImage);
@@ -42,12 +44,14 @@ function reduced(text: string, { name, services }: Conversion, project: ComposeP
 }
 
 /** Writes the result to the old server, and returns the commands that deploy it from its folder. */
-export function writeStack(servers: StandInServers, conversion: Conversion, project: ComposeProject): string[] {
+export function writeStack(
+  servers: StandInServers,
+  conversion: Conversion,
+  stack: string,
+  project: ComposeProject,
+): string[] {
   for (const { path, content } of conversion.files)
-    servers.write(
-      `${stackFolder}/${path}`,
-      path === 'stack.yml' ? reduced(textIn(content) ?? '', conversion, project) : content,
-    );
+    servers.write(`${stackFolder}/${path}`, path === 'stack.yml' ? reduced(stack, conversion, project) : content);
   const externals = (['secret', 'config'] as const).flatMap((kind) =>
     Object.values(project[`${kind}s`]).flatMap(({ name, external }) =>
       external ? `docker ${kind} create ${shellWord(name)} ${madeUp.path}` : [],

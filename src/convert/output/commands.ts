@@ -110,10 +110,12 @@ export function dataCommands(plan: Plan, isRemote: boolean) {
   const clients = [...plan.drafts.keys()].flatMap((service) =>
     database(service) ? [] : `${plan.name}_${plan.serviceName(service)}`,
   );
-  const restores = databases.map(({ service, restore, file }) => {
-    const task = `"$(docker ps -q --filter label=com.docker.swarm.service.name=${plan.name}_${plan.serviceName(service)} | head -n 1)"`;
-    return `docker exec -i ${task} \\\n  sh -c ${quoted(restore)} < ${file}`;
-  });
+  const task = (service: string): string =>
+    `"$(docker ps -q --filter label=com.docker.swarm.service.name=${plan.name}_${plan.serviceName(service)} | head -n 1)"`;
+  const canRestore = databases.flatMap(({ service, file }) => [`ls ${file}`, `docker exec ${task(service)} true`]);
+  const restores = databases.map(
+    ({ service, restore, file }) => `docker exec -i ${task(service)} \\\n  sh -c ${quoted(restore)} < ${file}`,
+  );
   // A database can't be replaced while a client is connected.
   const stopClients = clients.length > 0 ? [`docker service rm ${clients.join(' ')}`, 'sleep 15'] : [];
   return {
@@ -121,7 +123,7 @@ export function dataCommands(plan: Plan, isRemote: boolean) {
       chain([
         `image=$(${old} inspect --format '{{.Image}}' ${container(service)})`,
         `image=$(${old} image inspect --format '{{index .RepoDigests 0}}' "$image")`,
-        `echo "export ${variable}=$image" >> variables.sh`,
+        `echo "export ${variable}=$image" >> versions.sh`,
       ]),
     ),
     dumps:
@@ -129,11 +131,12 @@ export function dataCommands(plan: Plan, isRemote: boolean) {
         ? []
         : chain([
             'mkdir -p -m 700 backups',
-            ...databases.map(
-              ({ service, dump, file }) => `${old} exec ${container(service)} \\\n  sh -c ${quoted(dump)} > ${file}`,
-            ),
+            ...databases.flatMap(({ service, dump, file }) => [
+              `${old} exec ${container(service)} \\\n  sh -c ${quoted(dump)} > ${file}.new`,
+              `mv ${file}.new ${file}`,
+            ]),
           ]),
-    restores: restores.length > 0 ? chain([...stopClients, ...restores, load, deployCommand(plan)]) : [],
+    restores: restores.length > 0 ? chain([...canRestore, ...stopClients, ...restores, load, deployCommand(plan)]) : [],
     checks: isRemote
       ? []
       : stores.flatMap((store) =>

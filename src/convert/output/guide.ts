@@ -62,6 +62,7 @@ export function guide(plan: Plan, changes: readonly Change[], { isCopied, isRemo
       words.prepare,
       step(words.init, [
         `[ "$(docker info --format '{{.Swarm.LocalNodeState}}')" = active ] || docker swarm init`,
+        'docker swarm join-token manager',
         'docker swarm join-token worker',
       ]),
       step(words.label, labelCommands(plan)),
@@ -110,11 +111,12 @@ export function guide(plan: Plan, changes: readonly Change[], { isCopied, isRemo
             words.releaseImages,
             chain([
               load,
+              'previous=$STACK_RELEASE',
               'STACK_RELEASE=$(date +%Y%m%d-%H%M%S)',
               ...builds,
               ...firstJobCommands(plan),
               ...deploy,
-              'cp release.txt previous-release.txt',
+              'echo "$previous" > previous-release.txt',
               'echo "$STACK_RELEASE" > release.txt',
             ]),
           )

@@ -1,5 +1,5 @@
 import type { Mount, Path } from '../../lab/rules/compose-project.ts';
-import { databaseFolder, isStatic, isWithin, mayHoldData } from '../../lab/rules/workloads.ts';
+import { databaseFolder, isStatic, isWithin, needsOneWriter } from '../../lab/rules/workloads.ts';
 import { filesBelow, isInProject } from '../folder.ts';
 import { append, type Draft, type Plan } from '../plan.ts';
 import type { Subject } from '../types.ts';
@@ -67,7 +67,7 @@ export function convertBind(plan: Plan, draft: Draft, mount: Mount, at: Path): b
     draft.constraints.add(plan.pin);
     if (!isOwn && ofSystem.test(source)) return false;
     plan.work.stores.set(source, { kind: 'path', path: source });
-    draft.writesData ||= !isReadOnly && mayHoldData(source, target);
+    draft.needsOneWriter ||= !isReadOnly && needsOneWriter(source, target);
     return false;
   };
   if (!isOwn && (source.endsWith('/docker.sock') || onEveryNode.test(source))) {

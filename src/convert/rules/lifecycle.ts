@@ -66,7 +66,7 @@ function restarts(plan: Plan, draft: Draft): void {
 function updates(plan: Plan, draft: Draft): void {
   const { name, spec, path, out, deploy } = draft;
   const { update_config: update, rollback_config: rollback, placement, mode } = spec.deploy ?? {};
-  if (draft.writesData) {
+  if (draft.needsOneWriter) {
     mapAt(deploy, 'update_config')['order'] = 'stop-first';
     if (rollback?.order) mapAt(deploy, 'rollback_config')['order'] = 'stop-first';
     plan.note('stop-first', path);

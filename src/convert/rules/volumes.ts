@@ -1,5 +1,5 @@
 import type { Mount, Path } from '../../lab/rules/compose-project.ts';
-import { isWithin, mayHoldData } from '../../lab/rules/workloads.ts';
+import { isWithin, needsOneWriter } from '../../lab/rules/workloads.ts';
 import { isInProject, isWindowsPath } from '../folder.ts';
 import { append, mapAt, swarmName, type Draft, type Fields, type Plan } from '../plan.ts';
 import { escaped } from '../variables.ts';
@@ -85,7 +85,7 @@ function convertVolume(plan: Plan, draft: Draft, { mount, at, owner = draft.name
       : `${key}:${written}${isReadOnly ? ':ro' : ''}`,
   );
   if (volume?.labels) plan.gather('dropped', at, 'volume.labels');
-  draft.writesData ||= !isReadOnly && mayHoldData(key, target);
+  draft.needsOneWriter ||= !isReadOnly && needsOneWriter(key, target);
   if (!isShared) draft.constraints.add(plan.pin);
   const kind = isShared ? 'shared-volume' : mount.source === undefined ? 'unnamed-volume' : 'pinned-volume';
   plan.note(kind, at, {

@@ -17,6 +17,14 @@ export const comparisonWords = {
     '변환기의 버그예요. 에뮬레이터의 스웜에서 이 스택이 시작되지 않아요: {message}',
     "The stack doesn't start on the emulated swarm, which is a bug in the converter: {message}",
   ),
+  editRefused: text(
+    '비교하지 못했어요. 고친 stack.yml이 에뮬레이터의 스웜에서 시작되지 않아요: {message}',
+    "Not compared, because your version of stack.yml doesn't start on the emulated swarm: {message}",
+  ),
+  edited: text(
+    'stack.yml을 고쳐서 컨테이너가 받는 것이 달라졌어요. 의도한 것인지 확인하세요: {names}',
+    'Your edits of stack.yml change what the containers get. Check that you mean to: {names}',
+  ),
   fault: text(
     '목록에 없는 차이가 있어요. 변환기의 버그이니 배포하기 전에 stack.yml에서 직접 확인하세요: {names}',
     "These differences aren't on the list, which is a bug in the converter. Check them in stack.yml before you deploy: {names}",

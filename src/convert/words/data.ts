@@ -31,6 +31,17 @@ export const dataWords = {
     ),
     lesson: 'volumes#pin',
   },
+  'all-pinned': {
+    what: text(
+      '모든 서비스가 지금 서버에 고정돼서, 다른 노드가 대신 실행해 줄 수 없어요.',
+      'Every service is pinned to the current server, so no other node can take over.',
+    ),
+    why: text(
+      '서비스를 여러 노드에 나누려면 파일을 네트워크 볼륨이나 오브젝트 스토리지로 옮기고 제약 조건을 지우세요.',
+      'To let a service run anywhere, move its files to a network volume or to object storage, and remove its constraint.',
+    ),
+    lesson: 'volumes#moved',
+  },
   'shared-volume': {
     what: text(
       '네트워크 볼륨 {name|을/를} 그대로 쓰고, 노드에 고정하지 않아요.',

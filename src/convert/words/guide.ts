@@ -16,14 +16,14 @@ export const guideWords = {
     'Copy the project to the same path on the new server, and run these commands there, in Bash and in this folder. The app is down from step 4 until step 5 is done.',
   ),
   inProject: text(
-    '이 폴더는 프로젝트 폴더 바로 아래에 두세요. 다른 곳에 두려면 `variables.sh`의 `STACK_PROJECT`를 고치세요.',
-    "Put this folder directly inside the project's folder, or else set `STACK_PROJECT` in `variables.sh`.",
+    '이 폴더는 프로젝트 폴더 바로 아래에 두세요. 다른 곳에 두려면 `variables.sh`의 `STACK_PROJECT`를 고치세요. 내려받은 zip 파일에도 비밀번호가 있으니 지우세요.',
+    "Put this folder directly inside the project's folder, or else set `STACK_PROJECT` in `variables.sh`. Delete the zip file, which has your passwords too.",
   ),
   nothing: text('이 앱에서는 할 일이 없어요.', 'This app needs nothing here.'),
   prepare: text('1. 노드 준비', '1. Prepare the nodes'),
   init: text(
-    '이 서버를 매니저로 만들고, 출력된 `docker swarm join` 명령을 다른 서버에서 실행하세요. 2377/tcp, 7946/tcp, 7946/udp, 4789/udp 포트는 노드끼리만 열어 두세요.',
-    'Make this server a manager, and run the `docker swarm join` command that it prints on the others. Open ports 2377/tcp, 7946/tcp, 7946/udp and 4789/udp between the nodes, and to nobody else.',
+    '이 서버를 매니저로 만들고, 출력된 `docker swarm join` 명령을 다른 서버에서 실행하세요. 서버가 3대 이상이면 2대는 매니저로, 나머지는 워커로 참가시키세요. 그래야 한 대가 꺼져도 스웜이 유지돼요. 2377/tcp, 7946/tcp, 7946/udp, 4789/udp 포트는 노드끼리만 열어 두세요.',
+    'Make this server a manager, and join the others with the commands that it prints. If you have three servers or more, join two as managers, so that the swarm outlives any one of them. The rest are workers. Open ports 2377/tcp, 7946/tcp, 7946/udp and 4789/udp between the nodes, and to nobody else.',
   ),
   label: text(
     '데이터가 있는 노드라는 라벨을 이 노드에만 붙이세요. 고정된 서비스는 여기서만 실행돼요.',
@@ -64,8 +64,8 @@ export const guideWords = {
     "Pin each database to the version that it's running now.",
   ),
   dump: text(
-    '데이터베이스가 떠 있는 동안 백업하세요. 새 데이터베이스가 기존 파일을 열지 못할 때(메이저 버전이나 CPU가 다를 때) 8단계에서 복원할 수 있어요.',
-    "Back up the databases while they're still running. If the new ones can't open the old files, as with another major version or CPU, step 8 restores these dumps.",
+    '데이터베이스가 떠 있는 동안 백업하세요. 복원하는 명령은 8단계에 있어요.',
+    "Back up the databases while they're still running. Step 8 can restore these dumps.",
   ),
   cutover: text(
     'Compose 앱을 내리세요. 볼륨은 남아요. 복사할 데이터는 앱이 멈춘 뒤에 복사하니 빠지는 것이 없어요. Compose로 띄운 적이 없다면 건너뛰세요.',
@@ -87,7 +87,10 @@ export const guideWords = {
     '모든 서비스의 레플리카가 다 뜨고 잡이 끝날 때까지 확인하세요. 데이터베이스보다 먼저 뜬 태스크는 처음에 몇 번 실패할 수 있어요.',
     'Repeat these until every service has all its replicas and every job has completed. A task that starts before its database may fail a few times at first.',
   ),
-  logs: text('뜨지 않는 서비스가 있으면 로그를 보세요.', "If a service doesn't come up, read its log."),
+  logs: text(
+    '뜨지 않는 서비스가 있으면 로그를 보세요. 바로 고칠 수 없다면 8단계의 마지막 명령으로 Compose로 돌아가세요.',
+    "If a service doesn't come up, read its log. If you can't fix it right away, the end of step 8 takes you back to Compose.",
+  ),
   release: text('7. 릴리스', '7. Release'),
   releaseImages: text(
     '코드를 고친 뒤 새 태그로 빌드해서 배포하고, 6단계처럼 확인하세요.',
@@ -97,7 +100,10 @@ export const guideWords = {
     '`stack.yml`을 커밋해 두고, 이미지 태그나 `configs/`의 파일을 고친 뒤 다시 배포하세요.',
     "Commit `stack.yml`. Then change an image's tag or a file in `configs/`, and deploy again.",
   ),
-  beforeRelease: text('첫 릴리스 전에 알아 두세요.', 'Before your first release:'),
+  beforeRelease: text(
+    '변환한 그대로의 `stack.yml`에서는 다음을 주의하세요.',
+    "Unless you've changed it in `stack.yml` since the conversion:",
+  ),
   graceful: text(
     '요청을 하나도 잃지 않으려면 앱이 SIGTERM을 받았을 때 처리 중인 요청을 끝내야 해요. 잠시 두 버전이 함께 돌기 때문에 스키마도 양쪽에 맞아야 하고요.',
     'To lose no requests, an app also has to finish those in progress when it gets SIGTERM. Both versions run side by side for a moment, so the schema has to suit both.',
@@ -112,8 +118,8 @@ export const guideWords = {
     "To return to the previous release, revert your edit and deploy again. That doesn't undo changes to the data.",
   ),
   restore: text(
-    '**데이터가 손상됐을 때만** 4단계의 백업을 복원하세요. 그동안 앱은 멈추고, 백업한 뒤에 쓴 내용은 사라져요. 접속에 쓴 사용자가 이미 있다는 오류는 무시해도 돼요.',
-    '**Only if the data is damaged,** restore the backups from step 4. The app is down meanwhile, and whatever was written since the backup is lost. Ignore errors about the current user, who already exists.',
+    '**데이터가 손상됐을 때만** 4단계의 백업을 복원하세요. 데이터베이스가 실행 중이어야 해요. 그동안 앱은 멈추고, 백업한 뒤에 쓴 내용은 사라져요. 접속에 쓴 사용자가 이미 있다는 오류는 무시해도 돼요.',
+    '**Only if the data is damaged,** restore the backups from step 4. The databases have to be running. The app is down meanwhile, and whatever was written since the backup is lost. Ignore errors about the current user, who already exists.',
   ),
   back: text(
     '**스웜을 그만 쓰려면** 스택을 지우고 Compose로 다시 띄우세요. 데이터는 그대로예요.',

@@ -10,7 +10,7 @@ export const listWords = {
     'Not ready: Docker refuses {file} while a decision is open. Run this command again with one --choose for each.',
   ),
   ready: text(
-    '스택 {name|이/가} 준비됐어요. {file|을/를} 따라 배포하세요.',
-    'The stack {name} is ready. Follow {file}.',
+    '스택 {name|을/를} 만들었어요. 실제로 뜨는지 아래 명령으로 리허설한 뒤 {file|을/를} 따라 배포하세요.',
+    'The stack {name} is written. Before you follow {file}, rehearse it to see whether it comes up:',
   ),
 };

@@ -7,6 +7,9 @@ export const repositoryOf = (image: string): string =>
     .replace(/:[^:/]*$/, '')
     .replace(/^((index\.)?docker\.io\/)?(library\/)?/, '');
 
+/** Whether an image's name begins with a registry's address. */
+export const namesRegistry = (image: string): boolean => /^(?:[^/]*[.:][^/]*|localhost)\//.test(image);
+
 export const isWithin = (path: string, folder: string): boolean => `${path}/`.startsWith(folder.replace(/\/?$/, '/'));
 
 export const oneOffJobNames = /(^|[-_.])(init|setup|seed|migrat(e|ions?))([-_.]|$)/i;
@@ -24,11 +27,18 @@ export function isStatic(source: string, target: string): boolean {
   return staticFolder.test(names) && !userFiles.test(names) && !databaseFolder.test(target);
 }
 
-/** Whether two tasks might get in each other's way there. In doubt they might. */
+/** Whether a program may keep data there. In doubt it may. */
 export const mayHoldData = (source: string, target: string): boolean =>
   !isStatic(source, target) &&
   !settingsFile.test(target) &&
   !/^\/var\/log(\/|$)|\/(logs?|node_modules)\/?$/.test(target);
+
+/** Each upload is a file of its own, so the tasks on a node can share such a folder. */
+export const isForUploads = (target: string): boolean => /[-_/](uploads?|media(files)?|attachments?)\/?$/i.test(target);
+
+/** Whether two tasks might get in each other's way there. */
+export const needsOneWriter = (source: string, target: string): boolean =>
+  mayHoldData(source, target) && !isForUploads(target);
 
 const products =
   'postgres(ql)?|postgis|pgvector|timescaledb(-ha)?|mysql|mariadb|percona|mongo(db)?|couchdb|elasticsearch|opensearch|rabbitmq|(cp-)?kafka|etcd|influxdb|cassandra|clickhouse|neo4j|mssql/server|minio';

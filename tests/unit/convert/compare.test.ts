@@ -43,6 +43,17 @@ describe('the comparison', () => {
     expect(summary.en).not.toContain('tr0ub4dor');
   });
 
+  it.each([
+    ['# The shop', '# Our shop', 'same', 'gets the same'],
+    ['name: shop_data', 'name: orders', 'edited', 'db (files: write /var/lib/postgresql)'],
+    ['\n  proxy:\n', '\n  front:\n', 'edited', 'proxy (service: *)'],
+    ['\n  proxy:\n', '\n  proxy:\n    profiles: [a]\n', 'incomplete', 'Additional property profiles'],
+    ['\n  proxy:\n', '\n  proxy: [\n', 'incomplete', 'yaml'],
+  ])("judges the owner's version of the stack file: %j to %j", async (from, to, expected, found) => {
+    const { verdict, summary } = await app.compareEdited(app.file('stack.yml').replace(from, to));
+    expect([verdict, summary.en]).toEqual([expected, expect.stringContaining(found)]);
+  });
+
   it("doesn't vouch for a project that Compose can't start", async () => {
     const twice = converted('services: { a: { image: a, ports: ["80:80"] }, b: { image: b, ports: ["80:80"] } }');
     expect(await twice.compare()).toMatchObject({

@@ -89,6 +89,27 @@ it("only excludes the result from a build's context if it's inside", () => {
   expect(converted(shop, { out: '/srv/swarm' }).file('DEPLOY.md')).not.toContain('.dockerignore');
 });
 
+it('keeps a downloaded zip file out of a build too', () => {
+  expect(converted(shop).file('DEPLOY.md')).toContain("grep -qsxF 'shop-swarm*.zip'");
+});
+
+it.each([
+  ['files:/app/mediafiles', 'start-first'],
+  ['./uploads:/app/public/uploads', 'start-first'],
+  ['files:/var/lib/mediawiki', 'stop-first'],
+  ['files:/app/uploads, ./data:/data', 'stop-first'],
+])('lets two tasks share uploads, but no other data: %s', (volumes, order) => {
+  const { stack, kinds } = converted(
+    `services: { app: { build: ., ports: ["80:80"], volumes: [${volumes}] } }\nvolumes: { files: }`,
+  );
+  expect(stack.services['app']?.deploy).toMatchObject({ ...pinned, update_config: { order } });
+  expect([kinds.includes('all-pinned'), converted(shop).kinds.includes('all-pinned')]).toEqual([true, false]);
+});
+
+it('takes a registry with a slash at its end', () => {
+  expect(converted(shop, { registry: 'ghcr.io/team/' }).variables['STACK_REGISTRY']).toBe('ghcr.io/team');
+});
+
 it('gives a database without a volume one, and copies its data there', () => {
   const { stack, file } = converted('services: { db: { image: "mysql:8" } }');
   expect(stack.services['db']).toMatchObject({ image: 'mysql:8', volumes: ['db-var-lib-mysql:/var/lib/mysql'] });

@@ -28,6 +28,7 @@ export function converted(project: string | Record<string, Content>, given: Opti
       ...result.files.flatMap(({ path, isPrivate }) => (isPrivate ? [] : file(path))),
     ].join('\n'),
     compare: (edit: (conversion: Conversion) => Conversion = (same) => same) => compare(folder, options, edit(result)),
+    compareEdited: (stack: string) => compare(folder, options, result, { stack }),
   };
 }
 
