@@ -289,8 +289,15 @@ export interface Finding {
 
 /** Something that decides whether the real deployment works, but that no rehearsal can find out. */
 export interface Unknown {
-  readonly kind: 'image' | 'bind-source' | 'secret-content' | 'external' | 'constraint' | 'update-race';
-  /** The image, path, object, constraint or service in question. */
+  readonly kind:
+    | 'image'
+    | 'bind-source'
+    | 'secret-content'
+    | 'external'
+    | 'constraint'
+    | 'update-race'
+    | 'check-program';
+  /** The image, path, object, constraint, program or service in question. */
   readonly name: string;
   readonly service?: string;
   readonly place?: Place;

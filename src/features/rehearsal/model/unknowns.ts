@@ -27,6 +27,10 @@ const texts = {
     ko: '{name} 조건에 맞는 노드가 있는지 확인하세요. 리허설은 있다고 가정해요. 없으면 {service}의 태스크를 배치할 수 없어요.',
     en: "Does a node match {name}? The rehearsal assumes so. If none does, the tasks of {service} can't be placed.",
   },
+  'check-program': {
+    ko: '{service}의 이미지에 헬스 체크가 쓰는 프로그램({name})이 있는지 확인하세요. slim 이미지에는 없을 때가 많고, 없으면 태스크가 끝내 준비되지 않아요.',
+    en: "Does the image of {service} have {name}? Slim images often don't. Then its health check fails, and no task ever gets ready.",
+  },
   'update-race': {
     ko: '{service}의 태스크가 더 내려가도 괜찮은지 확인하세요. Docker가 업데이트 실패를 알아채기 전에 다음 태스크의 교체를 시작할 때도 있어서, 실제로 교체되는 수는 리허설과 다를 수 있어요.',
     en: 'Can {service} afford to lose more tasks? Docker sometimes starts on the next batch before it notices that an update has failed, so it may replace more or fewer tasks than it did here.',
@@ -62,7 +66,7 @@ export function unknownsOf(
   };
   const isSupplied = (path: string): boolean => supplied.some(({ kind, name }) => kind === 'file' && name === path);
   const ofService = ({ service, change, fields }: ServiceChange): Unknown[] => {
-    const { image, volumes = [], deploy } = services[service] ?? {};
+    const { image, volumes = [], healthcheck, deploy } = services[service] ?? {};
     if (image === undefined || notUp.some((each) => each.service === service)) return [];
     const added = (key: string): string | undefined => fields.find(({ field }) => field === key)?.to;
     const isNewImage = (change === 'made' || added('image') !== undefined) && !image.includes(leftOut);
@@ -75,9 +79,14 @@ export function unknownsOf(
     const constraints = (deploy?.placement?.constraints ?? [])
       .filter((each) => isInvented && isTailored(each))
       .filter((each) => change === 'made' || added('deploy.placement.constraints')?.includes(each));
+    const isNewCheck = change === 'made' || fields.some(({ field }) => field.startsWith('healthcheck'));
+    const programs = new Set(healthcheck?.test?.join(' ').match(/\b(curl|wget|nc)\b/g));
+    const mayLackProgram = isNewCheck && programs.size > 0 && ownImages.includes(repositoryOf(image));
+    const program = [...programs].join('/');
     const placement = ['services', service, 'deploy', 'placement', 'constraints'];
     return [
       ...(isNewImage && isUnverified ? [unknown('image', image, ['services', service, 'image'], service)] : []),
+      ...(mayLackProgram ? [unknown('check-program', program, ['services', service, 'healthcheck'], service)] : []),
       ...sources.map((path) => unknown('bind-source', path, ['services', service, 'volumes', `${path}:`], service)),
       ...constraints.map((each) => unknown('constraint', each, [...placement, each], service)),
     ];

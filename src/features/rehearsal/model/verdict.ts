@@ -102,7 +102,7 @@ function interruptionOf({ release }: Facts, findings: readonly Finding[]): Text 
   return say(down.length === 0 ? texts.lost : requests.lost === 0 ? texts.down : texts.downAndLost, {
     ...requests,
     release: release?.isNext ? texts.nextRelease : texts.thisUpdate,
-    down: servicesIn(down),
+    down: { ko: servicesIn(down), en: servicesIn(down).replace(/, (?=\S+$)/, ' and ') },
     n: down.length,
   });
 }

@@ -115,6 +115,10 @@ const guesses = {
   'bind-source': { ko: '모든 노드에 있는 경로: {names}', en: 'Every node has the path{s} {names}.' },
   external: { ko: '스웜에 미리 만들어 둔 것: {names}', en: 'The swarm already has {names}.' },
   constraint: { ko: '맞는 노드가 있는 제약 조건: {names}', en: 'Some node meets the constraint{s} {names}.' },
+  'check-program': {
+    ko: '이미지에 들어 있는 헬스 체크 프로그램: {names}. slim 이미지에는 없을 때가 많아요.',
+    en: 'The health checks find their programs in your images: {names}. Slim images often lack them.',
+  },
   plugin: { ko: '모든 노드에 설치된 플러그인: {names}', en: 'Every node can use the {names}.' },
   variable: { ko: '배포할 때 값이 있는 변수: {names}', en: "You'll set the variable{s} {names} when you deploy." },
 } satisfies Record<string, Text>;
@@ -184,6 +188,10 @@ export function guessesOf(
     ...about(guesses.image, pullable),
     ...(['bind-source', 'external', 'constraint'] as const).flatMap((kind) =>
       about(guesses[kind], named(kind, unknowns)),
+    ),
+    ...about(
+      guesses['check-program'],
+      unknowns.flatMap(({ kind, name, service }) => (kind === 'check-program' ? `${name} (${service})` : [])),
     ),
     ...about(guesses.plugin, named('plugin', deployed.supplied)),
     ...about(

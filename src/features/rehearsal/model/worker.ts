@@ -1,4 +1,5 @@
 import { compare, type Comparison } from '../../../convert/compare/index.ts';
+import type { EngineChoice } from '../../../lab/index.ts';
 import { TwinError, type TwinFault } from '../../../twin/index.ts';
 import { LimitError } from './limits.ts';
 import { convertProject, type ConvertAnswer, type ConvertTask } from './project/convert-project.ts';
@@ -9,7 +10,7 @@ import { runTrial, type Trial } from './trials/trial.ts';
 import { webThreads } from './trials/web-threads.ts';
 import type { Progress, Rehearsal, RehearsalInput, ServiceChange, StackFile, Text } from './types.ts';
 
-/* A worker that converts a project or rehearses stack files, for pages. It gets one task and ends with its answer.
+/* A worker that converts or compares a project, or rehearses stack files, for pages. It gets one task and ends with its answer.
  * Further copies of it run the trials of large swarms. */
 
 /** What a page asks for. */
@@ -38,27 +39,32 @@ export type Answer =
   | { readonly limit: Text }
   | Reports;
 
-/** A conversion's answer. If no decision is open, the comparison follows. */
-export type ConverterAnswer = ConvertAnswer | { readonly comparison: Comparison };
+/** Compares a project with a version of its stack file. */
+export interface CompareTask extends Pick<ConvertTask, 'project'> {
+  readonly engine: EngineChoice;
+  readonly compared: string;
+}
+
+export type AnyTask = Task | ConvertTask | CompareTask;
+export type AnyAnswer = Answer | ConvertAnswer | Comparison;
 
 /** Workers have it, but pages don't. */
 declare const FileReaderSync: new () => { readAsArrayBuffer(blob: Blob): ArrayBuffer };
 
 const readBlob: ReadBlob = (blob) => new Uint8Array(new FileReaderSync().readAsArrayBuffer(blob));
 
-const answer = (message: Answer | ConverterAnswer): void => postMessage(message);
+const answer = (message: AnyAnswer): void => postMessage(message);
 
-async function convertAndCompare(task: ConvertTask): Promise<void> {
-  const { answer: converted, folder, options } = convertProject(task, readBlob);
-  const { result } = converted;
-  answer(converted);
-  if (result.ok && result.open.length === 0)
-    answer({ comparison: await compare(folder, options, result, task.engine) });
+async function compareProject({ compared: stack, project, engine }: CompareTask): Promise<void> {
+  const { answer: converted, folder, options } = convertProject({ project, base: '', edited: '' }, readBlob);
+  if (!converted.result.ok) throw new Error(converted.result.message.en);
+  answer(await compare(folder, options, converted.result, { engine, stack }));
 }
 
-addEventListener('message', ({ data }: MessageEvent<Task | ConvertTask | { readonly run: Trial }>) => {
+addEventListener('message', ({ data }: MessageEvent<AnyTask | { readonly run: Trial }>) => {
   if ('run' in data) return void runTrial(data.run).then((result) => postMessage(result), reportError);
-  if ('project' in data) return void convertAndCompare(data).catch(reportError);
+  if ('compared' in data) return void compareProject(data).catch(reportError);
+  if ('project' in data) return answer(convertProject(data, readBlob).answer);
   const { files, beside = {}, opened, before, beforeBeside = {}, ...input } = data;
   const stacks = {
     stack: { files, beside: besideIn({ texts: beside, opened }, readBlob) },

@@ -29,7 +29,8 @@ export function ReportPane(): JSX.Element {
   const converted = finishedConversion(draft);
   const comparison = session.comparison.value;
   // A rehearsal can't see that the stack differs from the project, so that comes before its verdict.
-  const isFaulty = converted !== undefined && typeof comparison === 'object' && comparison.verdict === 'fault';
+  const differs =
+    converted !== undefined && typeof comparison === 'object' && /^(fault|edited)$/.test(comparison.verdict);
   const lacking = lackingPasswords(draft);
   const isEmpty = /^(stack|files)$/.test(missingInput(draft) ?? '') && !attempt && !report;
   const pane = useRef<HTMLElement>(null);
@@ -69,12 +70,12 @@ export function ReportPane(): JSX.Element {
         <Start />
       ) : (
         <div class="results" data-outdated={outdated !== undefined}>
-          {isFaulty && <Compared />}
+          {differs && <Compared />}
           <Verdict report={report} />
           {!converted && <Questions />}
           {!converted && attempt?.changes && attempt.changes.length > 0 && <Changes changes={attempt.changes} />}
           {report && <Caused rehearsal={report.rehearsal} />}
-          {converted && !isFaulty && <Compared />}
+          {converted && !differs && <Compared />}
           {converted && <ConversionDetails converted={converted} />}
           {report && <Details rehearsal={report.rehearsal} />}
         </div>

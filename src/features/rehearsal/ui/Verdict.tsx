@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import type { Rehearsal } from '../model/index.ts';
-import { failuresOf } from '../model/report/requests.ts';
+import { failuresOf, requestsOf } from '../model/report/requests.ts';
 import { reportWords } from '../model/report/words.ts';
 import { finishedConversion, missingInput } from './state/draft.ts';
 import type { Report } from './state/saved-draft.ts';
@@ -27,9 +27,12 @@ export function summaryOf({ refusal, release, upAfter, verdict }: Rehearsal, w: 
   if (refusal !== undefined || verdict.outcome === 'unchecked') return '';
   const { asked, lost, services } = failuresOf(release?.isNext === false ? release.services : []);
   if (verdict.outcome === 'fails' && lost === 0) return upAfter === undefined ? w.summary.notUp : '';
-  const requests = asked === 0 ? [] : [fill(lost > 0 ? w.summary.lost : w.summary.noneLost, { asked, lost, services })];
-  const next = failuresOf(release?.isNext ? release.services : []);
-  if (next.asked > 0 && next.lost === 0) requests.push(fill(w.summary.nextNoneLost, next));
+  // A stand-in for a proxy answers even while its backend is down.
+  const staysUp = release?.services.every(({ before, fewest }) => before === 0 || fewest > 0);
+  const requests = lost > 0 ? [fill(w.summary.lost, { asked, lost, services })] : [];
+  const all = requestsOf(release?.services ?? []);
+  if (staysUp && all.asked > 0 && all.lost === 0)
+    requests.push(fill(release?.isNext ? w.summary.nextNoneLost : w.summary.noneLost, all));
   return [...requests, upAfter === undefined ? w.summary.notUp : fill(w.summary.upAfter, { n: upAfter })].join(' ');
 }
 
@@ -130,6 +133,7 @@ function NextSteps({ report }: { report: Report | undefined }): JSX.Element {
           {w.cancel}
         </button>
       )}
+      {converted && <p class="download-hint">{w.project.downloadHint}</p>}
     </div>
   );
 }

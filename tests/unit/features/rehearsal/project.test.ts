@@ -50,7 +50,7 @@ const folderWith = (files: Record<string, string>) =>
 
 /** A session whose conversions run when the test lets them, and whose rehearsals are only listed. */
 function page(draft = emptyDraft) {
-  const [rehearsed, read]: [Task[], string[]] = [[], []];
+  const [rehearsed, read, compared]: [Task[], string[], string[]] = [[], [], []];
   let waiting: (() => void) | undefined;
   const readBlob = (blob: Blob): Uint8Array => {
     const { name, content } = blob as ReturnType<typeof picked>;
@@ -59,7 +59,8 @@ function page(draft = emptyDraft) {
   };
   const session = new RehearsalSession(
     (task, answer) => {
-      if ('project' in task) waiting = () => answer(convertProject(task, readBlob).answer);
+      if ('compared' in task) compared.push(task.compared);
+      else if ('project' in task) waiting = () => answer(convertProject(task, readBlob).answer);
       else rehearsed.push(task);
       return () => undefined;
     },
@@ -79,7 +80,7 @@ function page(draft = emptyDraft) {
     session.choose(...change);
     settle();
   };
-  return { session, rehearsed, read, readBlob, settle, open, choose };
+  return { session, rehearsed, compared, read, readBlob, settle, open, choose };
 }
 
 test('a folder is rehearsed once it’s decided, and the suggested lines end its failed requests', async () => {
@@ -103,6 +104,21 @@ test('a folder is rehearsed once it’s decided, and the suggested lines end its
     input.type === 'terminal.input' ? input.data : [],
   );
   expect(typed.slice(1)).toEqual(["docker stack deploy -d -c 'stack.yml' 'shop'\r", 'docker stack services shop\r']);
+});
+
+test('the comparison follows the stack file through an edit and an undo', async () => {
+  const { session, compared, open, choose } = page();
+  await open(shop);
+  choose({ choices: decided });
+  const { stack } = session.draft.value;
+  session.rehearse();
+  session.applyFix({ files: [{ name: 'stack.yml', text: `${stack}# fixed\n` }] });
+  session.undo();
+  expect(compared).toEqual([stack, `${stack}# fixed\n`, stack]);
+});
+
+test('a zip file has to be unpacked first', async () => {
+  await expect(withFiles(emptyDraft, [picked('shop-swarm.zip')], 'stack')).rejects.toThrow('archive');
 });
 
 test('edits of the stack file outlive another decision and a reload, and are downloaded', async () => {

@@ -80,6 +80,11 @@ const useStartFirst: Text = {
   en: 'With start-first and a health check, Swarm keeps an old task until its replacement is ready.',
 };
 
+const ifShareable: Text = {
+  ko: '두 태스크가 그 데이터를 함께 써도 된다면 start-first로 바꾸세요. SQLite 같은 내장 데이터베이스라면 안 돼요.',
+  en: 'If two tasks can share that data, which rules out an embedded database such as SQLite, use start-first.',
+};
+
 /** Starts the new task first, and lets Swarm wait until it is healthy. */
 function overlapping(context: Context, service: string): Pick<Draft, 'suggestion' | 'proposal'> {
   const content = contentFor(context, service);
@@ -114,6 +119,7 @@ function downtime(context: Context, outcome: ReleaseOutcome): Explanation {
   // Going back to one task is the fix for replicas that share their data.
   const isNew = wouldStayUp(context, outcome) && !(keepsData && isSingle(content));
   if (seemsStateful(context, service) && !isNew) {
+    const mayShare = outcome.lost > 0 && !mayBeDatabase(context, service) && !isStartFirst(content);
     const what = {
       ko: '{service|은/는} 데이터를 저장하는 서비스라서 기존 태스크를 먼저 내려야 하고, 업데이트 중에 잠시 멈춰요.',
       en: '{service} pauses during an update, because it stores data and its old task has to stop first.',
@@ -122,7 +128,7 @@ function downtime(context: Context, outcome: ReleaseOutcome): Explanation {
       kind: writesData(context, service) ? 'pause-for-data' : 'pause-for-database',
       weight: outcome.lost > 0 ? 'serious' : 'note',
       ...at(context, service, 'deploy.update_config.order', 'volumes'),
-      what: joined(say(what, values), measured(outcome)),
+      what: joined(say(what, values), measured(outcome), mayShare && ifShareable),
       lesson: 'rolling-updates#policy',
     };
   }

@@ -4,6 +4,7 @@ import {
   isDatabaseServer,
   isStatic,
   mayHoldData,
+  needsOneWriter,
   oneOffJobNames,
   repositoryOf,
 } from '../../../../lab/rules/workloads.ts';
@@ -65,10 +66,11 @@ const isWritable = ({ type, source = '', read_only: isReadOnly }: Mount): boolea
 export const writesToFolder = ({ volumes = [] }: ServiceContent): boolean =>
   volumes.some((mount) => isWritable(mount) && mayHoldData(mount.source ?? '', mount.target));
 
-/** Whether a service may store data in a mount from the stack file, or in a volume that its image declares. */
+/** Whether a service may store data that two tasks can't share, in a mount or in a volume that its image declares. */
 export const writesData = (context: Context, service: string): boolean =>
-  writesToFolder(contentFor(context, service)) ||
-  context.facts.unnamedVolumes.some((each) => each.service === service && mayHoldData('', each.path));
+  (contentFor(context, service).volumes ?? []).some(
+    (mount) => isWritable(mount) && needsOneWriter(mount.source ?? '', mount.target),
+  ) || context.facts.unnamedVolumes.some((each) => each.service === service && mayHoldData('', each.path));
 
 const systemPaths =
   /^\/(etc|proc|sys|dev|run|var\/run|var\/lib\/docker|host|hostfs|rootfs|docker-entrypoint[\w.-]*)(\/|$)/;

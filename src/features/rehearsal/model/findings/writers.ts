@@ -1,4 +1,4 @@
-import { isDatabaseServer } from '../../../../lab/rules/workloads.ts';
+import { isDatabaseServer, isForUploads } from '../../../../lab/rules/workloads.ts';
 import { say } from '../../../../i18n/text.ts';
 import { contentOfSpecs } from '../spec-content.ts';
 import { localVolumes, type ServiceContent } from '../stack-content.ts';
@@ -39,7 +39,7 @@ const isOnePerNode = (content: ServiceContent): boolean =>
 
 /** With start-first, the new task opens the data while the old one still has it open. */
 export const twoWriters = perService((context, service, content) => {
-  const [mount] = dataMounts(content);
+  const mount = dataMounts(content).find(({ target }) => !isForUploads(target));
   // Redis is no mere cache once it has a volume.
   const isFragile = isDatabase(content) || isCache(content);
   const overlaps = isStartFirst(content) || (isFragile && content.deploy?.rollback_config?.order === 'start-first');

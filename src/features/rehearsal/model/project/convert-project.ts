@@ -2,7 +2,6 @@ import { projectIn, relative, textIn } from '../../../../convert/folder.ts';
 import { convert, type Conversion, type Folder, type Options, type Refusal } from '../../../../convert/index.ts';
 import { namesIn } from '../../../../convert/variables.ts';
 import { say, text } from '../../../../i18n/text.ts';
-import type { EngineChoice } from '../../../../lab/index.ts';
 import { variablesIn } from '../env-file.ts';
 import { dataOf } from '../parse.ts';
 import { textsIn } from '../resolved.ts';
@@ -19,8 +18,6 @@ export interface Project extends GivenFiles {
 
 export interface ConvertTask {
   readonly project: Project;
-  /** The engine on which it's compared with its stack. */
-  readonly engine: EngineChoice;
   /** The stack file of the last conversion, and the user's version of it. */
   readonly base: string;
   readonly edited: string;

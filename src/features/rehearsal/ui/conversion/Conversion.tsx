@@ -4,6 +4,8 @@ import type { Change } from '../../../../convert/index.ts';
 import { refusalWords } from '../../../../convert/words/refusals.ts';
 import type { Converted } from '../../model/project/convert-project.ts';
 import { needsConversion } from '../state/draft.ts';
+import { pathsOf } from '../state/kinds.ts';
+import { textAt } from '../state/open-files.ts';
 import { lackingPasswords } from '../state/without-passwords.ts';
 import { fill } from '../../../../ui/words/index.ts';
 import { commonWords } from '../../../../ui/words/sections/common.ts';
@@ -16,6 +18,8 @@ import { ChangeList, Registry } from './ChangeList.tsx';
 import { Selection } from './Selection.tsx';
 
 const Guide = lazy(() => import('./Guide.tsx'));
+
+const sampleSuffix = /[-._](sample|example|template|dist)$/;
 
 /** What the owner has to answer before the project can be converted and rehearsed. */
 export function Questions(): JSX.Element | null {
@@ -62,11 +66,26 @@ export function Questions(): JSX.Element | null {
 
 export function AddFile({ path }: { path: string }): JSX.Element {
   const { session, w } = useRehearsal();
+  const draft = session.draft.value;
+  const sample = pathsOf(draft).find((each) => each !== path && each.replace(sampleSuffix, '') === path);
+  const copy = async (from: string): Promise<void> => {
+    const text = await textAt(draft, from);
+    session.edit({ texts: { ...session.draft.value.texts, [path]: text } });
+    session.showFile(path);
+  };
   return (
-    <button type="button" class="btn primary" onClick={() => session.showFile(path)}>
-      <Icon name="plus" size={14} />
-      {fill(w.project.addFile, { name: path })}
-    </button>
+    <>
+      <button type="button" class="btn primary" onClick={() => session.showFile(path)}>
+        <Icon name="plus" size={14} />
+        {fill(w.project.addFile, { name: path })}
+      </button>
+      {sample !== undefined && !pathsOf(draft).includes(path) && (
+        // A sample that can't be opened says why in its own tab.
+        <button type="button" class="btn" onClick={() => void copy(sample).catch(() => session.showFile(sample))}>
+          {fill(w.project.fromSample, { name: sample })}
+        </button>
+      )}
+    </>
   );
 }
 
@@ -109,7 +128,7 @@ export function ConversionNotices({ converted: { replaced, changes } }: { conver
   );
 }
 
-/** Whether the stack, as the converter wrote it, gives each container what Compose does. */
+/** Whether the stack gives each container what Compose does. */
 export function Compared(): JSX.Element {
   const { session, locale, w } = useRehearsal();
   const comparison = session.comparison.value;

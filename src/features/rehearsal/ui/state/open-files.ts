@@ -15,7 +15,7 @@ const skipped =
   /^(node_modules|\.(git|hg|svn|venv|tox|next|nuxt|gradle|terraform|cache|yarn|\w+_cache)|venv|__pycache__)$/;
 
 export class OpenError extends Error {
-  readonly problem: 'notText' | 'tooLarge' | 'unreadable' | 'tooMany' | 'noCompose';
+  readonly problem: 'archive' | 'notText' | 'tooLarge' | 'unreadable' | 'tooMany' | 'noCompose';
   readonly path: string;
 
   constructor(problem: OpenError['problem'], path: string) {
@@ -81,6 +81,7 @@ export async function droppedFolder(dropped: readonly FileSystemEntry[]): Promis
 
 /** Rejects with an OpenError. */
 export async function textOf(file: Blob, name: string, largest = largestText): Promise<string> {
+  if (/\.(zip|tar|t?gz)$/i.test(name)) throw new OpenError('archive', name);
   if (file.size > largest) throw new OpenError('tooLarge', name);
   try {
     return await textIn(file);

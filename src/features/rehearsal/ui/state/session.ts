@@ -2,8 +2,8 @@ import { batch, computed, signal } from '@preact/signals';
 import type { Fix, ServiceChange, Text } from '../../model/index.ts';
 import type { Comparison } from '../../../../convert/compare/index.ts';
 import type { Language } from '../../../../i18n/text.ts';
-import type { ConvertAnswer, ConvertTask } from '../../model/project/convert-project.ts';
-import type { Answer, ConverterAnswer, Task } from '../../model/worker.ts';
+import type { ConvertAnswer } from '../../model/project/convert-project.ts';
+import type { Answer, AnyAnswer, AnyTask, CompareTask, Task } from '../../model/worker.ts';
 import type { TwinFault } from '../../../../twin/index.ts';
 import { differenceOf, emptyDraft, finishedConversion, hasLeftoverExample, isBlank, missingInput } from './draft.ts';
 import { needsConversion, projectOf, taskOf, type Compose, type Draft } from './draft.ts';
@@ -13,11 +13,7 @@ import { pathsOf, seemsCompose, stackAsProject } from './kinds.ts';
 import type { KeptRehearsal, Report } from './saved-draft.ts';
 
 /** Starts a task in a worker, and returns a function that ends it. */
-export type StartWorker = (
-  task: Task | ConvertTask,
-  onAnswer: (answer: Answer | ConverterAnswer) => void,
-  onError: () => void,
-) => () => void;
+export type StartWorker = (task: AnyTask, onAnswer: (answer: AnyAnswer) => void, onError: () => void) => () => void;
 
 /** A rehearsal without a report: it's still running, or it ended early. */
 export interface Attempt {
@@ -41,7 +37,7 @@ export class RehearsalSession {
   readonly draft = signal<Draft>(emptyDraft);
   /** Undefined unless a conversion is running, or its worker has failed. */
   readonly converting = signal<'running' | 'crashed' | undefined>(undefined);
-  /** That of the draft's conversion with its project; undefined until it's known. */
+  /** That of the rehearsed stack file with its project; undefined until it's known. */
   readonly comparison = signal<Comparison | 'crashed' | undefined>(undefined);
   readonly report = signal<Report | undefined>(undefined);
   readonly attempt = signal<Attempt | undefined>(undefined);
@@ -65,7 +61,9 @@ export class RehearsalSession {
   readonly #startWorker: StartWorker;
   readonly #language: Language;
   #stopWorker: (() => void) | undefined;
+  /** Ends the conversion, or the comparison that follows it. */
   #stopConverter: (() => void) | undefined;
+  #compared: CompareTask | undefined;
 
   /** @param language that of DEPLOY.md */
   constructor(startWorker: StartWorker, kept?: KeptRehearsal, language: Language = 'en') {
@@ -133,21 +131,16 @@ export class RehearsalSession {
   undo(): void {
     const before = this.undoable.value;
     if (!before) return;
-    const { compose, conversion } = this.draft.value;
-    // Another conversion's comparison is gone, so it's made again.
-    const isSame = before.draft.conversion === conversion && !this.converting.value;
-    const { draft, report } =
-      isSame || !before.draft.compose
-        ? before
-        : { draft: { ...before.draft, conversion: undefined }, report: undefined };
+    const { compose } = this.draft.value;
+    const { draft, report } = before;
     batch(() => {
-      if (isSame) this.#stop();
-      else this.#stopAll();
+      this.#stopAll();
       if (!draft.compose !== !compose) this.tab.value = draft.compose ? 'files' : 'stack';
       this.undoable.value = undefined;
       this.draft.value = draft;
       this.#show(report);
-      if (!report) this.#start();
+      if (report) this.#compare();
+      else this.#start();
     });
   }
 
@@ -227,15 +220,27 @@ export class RehearsalSession {
       this.#rehearse();
     };
     this.#stopAll();
-    this.attempt.value = this.comparison.value = undefined;
+    this.attempt.value = undefined;
     this.converting.value = 'running';
     this.#stopConverter = this.#startWorker(
-      { project, engine, base: compose!.base, edited },
-      (answer) => {
-        if ('comparison' in answer) this.comparison.value = answer.comparison;
-        else batch(() => receive(answer as ConvertAnswer));
-      },
-      () => ((this.converting.value ? this.converting : this.comparison).value = 'crashed'),
+      { project, base: compose!.base, edited },
+      (answer) => batch(() => receive(answer as ConvertAnswer)),
+      () => (this.converting.value = 'crashed'),
+    );
+  }
+
+  #compare(): void {
+    const draft = this.draft.value;
+    if (!finishedConversion(draft)) return;
+    const { project, engine } = draft.conversion!;
+    if (this.#compared?.project === project && this.#compared.compared === draft.stack) return;
+    this.#stopConverter?.();
+    this.comparison.value = undefined;
+    this.#compared = { project, engine, compared: draft.stack };
+    this.#stopConverter = this.#startWorker(
+      this.#compared,
+      (answer) => (this.comparison.value = answer as Comparison),
+      () => (this.comparison.value = 'crashed'),
     );
   }
 
@@ -249,6 +254,7 @@ export class RehearsalSession {
       (answer) => this.#receive(answer as Answer),
       () => this.#end('crashed'),
     );
+    this.#compare();
   }
 
   #receive(answer: Answer): void {
@@ -284,8 +290,8 @@ export class RehearsalSession {
   #stopAll(): void {
     this.#stop();
     this.#stopConverter?.();
-    this.#stopConverter = undefined;
-    this.converting.value = undefined;
+    this.#stopConverter = this.#compared = undefined;
+    this.converting.value = this.comparison.value = undefined;
   }
 }
 

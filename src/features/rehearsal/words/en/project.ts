@@ -35,6 +35,7 @@ export const project = {
   },
   refused: 'This project can’t be converted yet',
   addFile: 'Add {name}',
+  fromSample: 'Start from {name}',
   setVariables: 'Set variables',
   noVariables: 'Your Compose files use no variables besides those that `.env` sets.',
   variables:
@@ -56,4 +57,5 @@ export const project = {
   changes: { title: 'What the conversion changed', about: 'Each change with its reason, and your decisions' },
   guide: { title: 'DEPLOY.md', about: 'The commands for your servers, in order' },
   download: 'Download (.zip)',
+  downloadHint: 'The download has your passwords, so don’t commit or share it.',
 };

@@ -83,6 +83,7 @@ export const rehearsal = {
       swarm: 'Open swarm.json',
       variables: 'Open a .env file',
     },
+    archive: 'Unpack {name} first, and then choose its folder.',
     notText: '{name} doesn’t look like a text file. Save it as UTF-8 and try again.',
     tooLarge: '{name} is too large to open here. Check that it’s the right file.',
     unreadable: '{name} couldn’t be read. Check that it’s a file, not a folder.',

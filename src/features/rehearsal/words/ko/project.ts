@@ -36,6 +36,7 @@ export const project: typeof en.project = {
   },
   refused: '아직 변환할 수 없어요',
   addFile: '{name} 추가',
+  fromSample: '{name} 복사해서 시작',
   setVariables: '변수 입력',
   noVariables: 'Compose 파일에는 `.env`에 있는 것 말고 다른 변수가 없어요.',
   variables:
@@ -57,4 +58,5 @@ export const project: typeof en.project = {
   changes: { title: '변환하면서 바꾼 것', about: '바꾼 이유를 보고 결정을 바꿀 수 있어요' },
   guide: { title: 'DEPLOY.md', about: '서버에서 실행할 명령을 순서대로 담았어요' },
   download: '내려받기(.zip)',
+  downloadHint: '내려받는 파일에는 비밀번호가 들어 있으니 커밋하거나 공유하지 마세요.',
 };

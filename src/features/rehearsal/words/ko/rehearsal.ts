@@ -84,6 +84,7 @@ export const rehearsal: typeof en.rehearsal = {
       swarm: 'swarm.json 열기',
       variables: '.env 파일 열기',
     },
+    archive: '{name} 파일의 압축을 먼저 풀고, 그 폴더를 고르세요.',
     notText: '{name} 파일은 텍스트 파일이 아닌 것 같아요. UTF-8로 저장한 뒤 다시 열어 보세요.',
     tooLarge: '{name} 파일은 너무 커서 열 수 없어요. 파일을 맞게 골랐는지 확인하세요.',
     unreadable: '{name} 파일을 읽지 못했어요. 폴더를 고른 건 아닌지 확인하세요.',

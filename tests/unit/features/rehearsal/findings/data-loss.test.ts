@@ -4,7 +4,7 @@ import { rehearse, type Rehearsal, type RehearsalInput } from '../../../../../sr
 import { findingIn, noRetries, quick, stackOf, twoHosts } from '../stacks.ts';
 
 const file = (services: readonly string[]): string =>
-  `services:\n  ${services.join('\n  ')}\nvolumes: { vol-a: {}, vol-b: {}, vol-c: {}, vol-d: {} }\n`;
+  `services:\n  ${services.join('\n  ')}\nvolumes: { vol-a: {}, vol-b: {}, vol-c: {}, vol-d: {}, vol-e: {} }\n`;
 
 const deploying = (services: readonly string[], more: Partial<RehearsalInput> = {}): Promise<Rehearsal> =>
   rehearse({ name: 'shop', stack: stackOf(file(services)), ...quick, ...more });
@@ -42,6 +42,7 @@ describe('a new service', () => {
       'cache: { image: "redis:7" }',
       'db: { image: "acme/store:1" }',
       `db2: { image: "acme/store:1", volumes: ["vol-b:/data"], ${startFirst} }`,
+      `photos: { image: "acme/store:1", volumes: ["vol-e:/app/uploads"], ${startFirst} }`,
       `cron: { ${postgres()}, command: sleep 1d }`,
       `inside: { ${postgres()}, volumes: ["vol-d:/var/lib/postgresql/data/base"] }`,
       `moved: { ${postgres(', PGDATA: /pg/data')}, volumes: ["vol-a:/pg"] }`,

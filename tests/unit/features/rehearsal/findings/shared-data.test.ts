@@ -70,11 +70,15 @@ describe('advice for a service with mounts', () => {
     volume('local'),
     volume('nfs'),
     volume('plugin'),
-    ...['/app/static/uploads', '/app/storage/app/public', '/app/db.sqlite'].map((target) => ({ ...bind, target })),
+    ...['/app/static/uploads/data', '/app/storage/app/public', '/app/db.sqlite'].map((target) => ({ ...bind, target })),
   ])('adds no second writer to $source', (mount) => {
     expect(fixFor({ volumes: [mount] })).toContain('failure_action: rollback');
     expect(fixFor({ volumes: [mount] })).not.toMatch(/start-first|replicas/);
     expect(findingsFor({ volumes: [mount] }).map(({ kind }) => kind)).toContain('pause-for-data');
+  });
+
+  it('lets two tasks share a folder of uploads', () => {
+    expect(fixFor({ volumes: [{ ...bind, target: '/app/static/uploads' }] })).toContain('start-first');
   });
 
   it.each([

@@ -35,6 +35,12 @@ describe("a rehearsal's guesses", () => {
     expect(JSON.parse(jsonOf(rehearsal))).toMatchObject({ verdict: { outcome: 'warns' }, guesses: { length: 5 } });
   });
 
+  it("include that one's own image has the program of its health check", async () => {
+    const check = 'healthcheck: { test: "curl -f localhost || wget localhost" }';
+    const { guesses } = await deploy(service(`image: "registry.corp.net/app:1", ${check}`), oneHost);
+    expect(guesses?.at(-1)?.en).toContain('curl/wget (web)');
+  });
+
   it.each([
     [service('image: "registry.corp.net/app:1"'), 'registry.corp.net/app:1'],
     [service('image: "nginx:1.27", secrets: [token]', external), 'token'],

@@ -95,7 +95,7 @@ test.for<[string, string, string, RegExp]>([
   ['[password]', '[{ source: key, target: password }]', 'warns', /^Check 1 warning .* db goes down/],
   ['[key]', '[]', 'warns', /warning: KEY_FILE in app/],
   ['curl, localhost', 'curl localhost', 'fails', /CMD-SHELL/],
-  ['a.conf', 'b.conf', 'warns', /if the variable(?![^]*_v2)/],
+  ['a.conf', 'b.conf', 'unchecked', /if the variable(?![^]*_v2)/],
   ['a.conf\n    name: site', 'c.conf\n    name: next', 'unchecked', /^Not checked: c\.conf is missing/],
   ['deploy: {}', 'deploy: { replicas: 3, placement: { max_replicas_per_node: 1 } }', 'fails', /divided-data/],
   ['mongo:6.0', 'mongo:8.0', 'warns', /docs goes from version 6 to 8/],
