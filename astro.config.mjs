@@ -9,7 +9,7 @@ import { isLoadedLater, workerChunks } from './scripts/build/worker-chunks.ts';
 import { afterPrompt } from './src/site/build/after-prompt.ts';
 import { embeddedLabs } from './src/embed/build/integration.ts';
 import { publish } from './src/publish/astro/integration.ts';
-import { keepLazyCss } from './src/site/build/keep-lazy-css.ts';
+import { monacoStyles } from './src/site/build/monaco-styles.ts';
 import { requestRuntime } from './src/site/build/request-runtime.ts';
 import { retryImports } from './src/site/build/retry-imports.ts';
 import { commonWordsFromPage, translatableWords } from './src/ui/words/plugin.ts';
@@ -33,7 +33,7 @@ export default defineConfig({
     embeddedLabs(),
   ],
   vite: {
-    plugins: [keepLazyCss(), retryImports(), commonWordsFromPage(), translatableWords(), await emulated()],
+    plugins: [monacoStyles(), retryImports(), commonWordsFromPage(), translatableWords(), await emulated()],
     worker: {
       format: 'es',
       plugins: () => [requestRuntime(), retryImports(isLoadedLater)],

@@ -244,10 +244,10 @@ test("a lesson's prompt waits for only a few scripts", { tag: '@smoke' }, () => 
 });
 
 test("no page waits for Monaco's styles", () => {
-  const sheets = globSync('dist/_astro/*.css').filter((file) => readFileSync(file, 'utf8').includes('.monaco-editor'));
-  expect(sheets).toHaveLength(1);
-  const name = basename(sheets[0]!);
-  expect(globSync('dist/**/*.html').filter((page) => readFileSync(page, 'utf8').includes(name))).toEqual([]);
+  const files = globSync('dist/_astro/*.{css,js}').filter((file) =>
+    readFileSync(file, 'utf8').includes('.monaco-editor{'),
+  );
+  expect(files).toEqual([expect.stringMatching(/CodeEditor\..*\.js$/)]);
 });
 
 test('code in the words of a page is shown as code, never as backticks', () => {
