@@ -3,6 +3,7 @@ import { continuation, isDone, solvedIn, storedLesson, type LessonState } from '
 import { lastLessonKey } from '../../client/storage/progress-store.ts';
 import { inCourse } from '../../ui/storage/course-storage.ts';
 import { localStore } from '../../ui/storage/safe-store.ts';
+import { isOnRoute } from '../compose-route/remembered.ts';
 
 const linkOf = (id: string): HTMLAnchorElement => document.querySelector(`a[data-id="${CSS.escape(id)}"]`)!;
 
@@ -38,6 +39,12 @@ export function showProgress(): void {
   );
   const button = document.querySelector<HTMLAnchorElement>('[data-continue]')!;
   const next = continuation(lessons, localStore.readText(inCourse(lastLessonKey)));
+  const route = document.querySelector<HTMLElement>('[data-resume-route]');
+  if (route && isOnRoute()) {
+    route.querySelector('span')!.textContent = route.dataset['resumeRoute']!;
+    route.classList.add('primary');
+    button.classList.remove('primary');
+  }
   const { finished, after } = button.dataset;
   if (next) {
     const link = linkOf(next.id);

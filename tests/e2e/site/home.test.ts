@@ -122,6 +122,11 @@ test('Next follows the Compose route in either language, and the course without 
   await expect(next).toHaveJSProperty('search', '?route=compose');
   await page.goto('/en/compose-to-swarm/?route=compose');
   await expect(next).toHaveJSProperty('pathname', '/en/rehearse/');
+  await expect
+    .poll(() => page.evaluate(() => Object.values(localStorage).filter((each) => each === 'compose-to-swarm').length))
+    .toBe(2);
+  await page.goto('/en/');
+  await expect(page.getByRole('link', { name: ways.move.resume })).toHaveClass(/primary/);
   await page.goto('/en/services-and-tasks/');
   await expect(next).toHaveJSProperty('pathname', '/en/service-modes/');
 });

@@ -55,6 +55,7 @@ export const home = {
       title: 'Moving a Compose app',
       about: 'Learn what it takes, then convert yours.',
       start: 'See the route',
+      resume: 'Continue the route',
       convert: 'Convert it now',
     },
     fix: {

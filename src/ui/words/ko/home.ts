@@ -33,7 +33,7 @@ export const home: typeof en.home = {
   },
   course: '수업',
   courseNote:
-    '한 부가 끝날 때마다 프로젝트에서 쇼핑몰 하나를 조금씩 키워 가요. 이미 아는 내용이라면 프로젝트부터 풀고 건너뛰세요.',
+    '한 부가 끝날 때마다 프로젝트에서 쇼핑몰 하나를 조금씩 키워 가요. 이미 아는 내용이라면 프로젝트부터 풀어 보세요.',
   forWhom: '서버 여러 대를 스웜으로 묶고, 중단 없이 배포하고, 장애를 찾아 고치는 법을 배워요.',
   done: '완료',
   begun: '{done}/{all} 이어서 하기',
@@ -55,6 +55,7 @@ export const home: typeof en.home = {
       title: 'Compose 앱을 옮긴다면',
       about: '필요한 것만 배우고 내 앱을 변환해요.',
       start: '학습 경로 보기',
+      resume: '경로 이어서 하기',
       convert: '바로 변환하기',
     },
     fix: {
