@@ -3,6 +3,7 @@ import type { Image } from '../../emulator/engine/images/store.ts';
 import { Storage } from '../../emulator/images/registry/storage.ts';
 import type { Micros } from '../../emulator/sim/index.ts';
 import type { Cluster } from '../cluster.ts';
+import { namesRegistry } from '../rules/workloads.ts';
 
 /** One build of an image. */
 export interface Build {
@@ -13,7 +14,9 @@ export interface Build {
 
 export interface StoredBuild extends Build {
   readonly at: Micros;
-  /** Whether no other host had it before this one. */
+  /** Whether it has a registry's address. Without one, it was neither pushed nor pulled here. */
+  readonly hasRegistry: boolean;
+  /** Whether this host didn't get it from another. */
   readonly isOriginal: boolean;
 }
 
@@ -33,11 +36,18 @@ export function readImages({ machines, registry }: Cluster): ImagesDetails {
     stored !== undefined && !isPublic.has(remote.definition) && tags.size + digests.size > 0;
   const own = daemons.map(({ host, images }) => [host.name, images.all.filter(isOwn)] as const);
   const all = own.flatMap(([, images]) => images);
-  const buildOf = ({ remote: { digest }, stored, tags, digests }: Image): StoredBuild => ({
-    name: [...tags, ...digests][0]!,
-    digest,
-    at: stored!,
-    isOriginal: !all.some((other) => other.remote.digest === digest && other.stored! < stored!),
+  const hasRegistry = ({ tags, digests }: Image): boolean => [...tags, ...digests].some(namesRegistry);
+  // Hosts that build the same files get the same digest.
+  const isCopyOf = (image: Image, other: Image): boolean =>
+    other.remote.digest === image.remote.digest &&
+    other.stored! < image.stored! &&
+    (hasRegistry(other) || !hasRegistry(image));
+  const buildOf = (image: Image): StoredBuild => ({
+    name: [...image.tags, ...image.digests][0]!,
+    digest: image.remote.digest,
+    at: image.stored!,
+    hasRegistry: hasRegistry(image),
+    isOriginal: !all.some((other) => isCopyOf(image, other)),
   });
   const running = daemons.flatMap(({ host, containers }) =>
     containers.all.filter((each) => each.running).map((container) => ({ host: host.name, container })),

@@ -1,3 +1,4 @@
+import { namesRegistry } from '../../../../lab/rules/workloads.ts';
 import type { Build, ImagesDetails } from '../../../../lab/details/images.ts';
 import { fill } from '../../../words/index.ts';
 import { imagesDiagramWords } from '../../../words/sections/images-diagram.ts';
@@ -7,7 +8,7 @@ import type { HostPicture, Link, Shape } from '../../map/model/picture.ts';
 import { separateSwarms, workloadsOn } from '../../map/model/plain-picture.ts';
 import type { Diagram } from '../diagram.ts';
 import { workloadPicture } from '../workload.ts';
-import { releaseOf, shortName, type Release } from './release.ts';
+import { imageOf, releaseOf, shortName, type Release } from './release.ts';
 import { remoteClientOf } from './remote.ts';
 import { sentenceOf } from './story.ts';
 import { setting } from '../spec.ts';
@@ -96,15 +97,18 @@ function hostOf(row: HostRow, release: Release, client: string | undefined): Hos
   return { tiers: [[workloads]], shelf: [...builds, ...sent] };
 }
 
-function linksOf({ holders, refused, pushed, w }: Release): Link[] {
+function linksOf({ holders, refused, pushed, service, w }: Release): Link[] {
+  // Otherwise the nodes have asked Docker Hub.
+  const asked = service && namesRegistry(imageOf(service)) ? refused : [];
   // The pulls run together, so one label serves them all.
   const first = holders.find(({ isOriginal }) => !isOriginal)?.host;
   const pull = (to: string): Link => ({ from: registryAnchor, to, label: to === first ? w.pull : undefined });
   return [
-    ...holders.flatMap(({ host, isOriginal }): Link[] => {
+    ...holders.flatMap(({ host, hasRegistry, isOriginal }): Link[] => {
+      if (!hasRegistry) return [];
       if (!isOriginal) return [{ ...pull(host), tone: 'accent', isArrow: true }];
       return pushed ? [{ from: host, to: registryAnchor, label: w.push, tone: 'accent', isArrow: true }] : [];
     }),
-    ...refused.map((host): Link => ({ from: registryAnchor, to: host, tone: 'bad', isDashed: true, stops: 'midway' })),
+    ...asked.map((host): Link => ({ from: registryAnchor, to: host, tone: 'bad', isDashed: true, stops: 'midway' })),
   ];
 }

@@ -1,4 +1,4 @@
-import type { Build, ImagesDetails } from '../../../../lab/details/images.ts';
+import type { Build, ImagesDetails, StoredBuild } from '../../../../lab/details/images.ts';
 import type { ServiceView } from '../../../../lab/index.ts';
 import type { imagesDiagramWords } from '../../../words/sections/images-diagram.ts';
 import type { Scene } from '../diagram.ts';
@@ -14,7 +14,7 @@ export interface Release {
   /** What the name points to in a registry. */
   readonly pushed: Build | undefined;
   /** The hosts that have this build. */
-  readonly holders: readonly { readonly host: string; readonly isOriginal: boolean }[];
+  readonly holders: readonly (StoredBuild & { readonly host: string })[];
   /** The hosts that lack it, and have rejected the service's tasks. */
   readonly refused: readonly string[];
   readonly details: ImagesDetails;
@@ -25,7 +25,7 @@ export interface Release {
 export const shortName = (image: string): string =>
   image.replace(/@.*/, '').replace(/^(?:[^/]*[.:][^/]*|localhost)\//, '');
 
-const imageOf = ({ spec }: ServiceView): string => spec.TaskTemplate.ContainerSpec?.Image ?? '';
+export const imageOf = ({ spec }: ServiceView): string => spec.TaskTemplate.ContainerSpec?.Image ?? '';
 
 /** The newest build, unless a service has been created or updated since that asks for another. */
 export function releaseOf(scene: Scene, details: ImagesDetails, w: Release['w']): Release {

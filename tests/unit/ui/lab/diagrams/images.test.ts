@@ -56,6 +56,15 @@ test('a pull that fails ends in a cross', async () => {
   expect(picture.sentence).toBe('`swarm-worker1` couldn’t pull `shop:1` from the registry.');
 });
 
+test('only hosts that used the registry have a link to it', async () => {
+  await lab.run(`ssh ${worker} "printf 'FROM nginx\\nENV BUILD=one\\n' | docker build -q -t shop:1 -"`);
+  await lab.run('docker service create -d --name shop --constraint node.role==manager shop:1; sleep 3');
+  expect((await lab.picture('images')).links).toEqual([]);
+  await build('one');
+  await lab.run(`docker push ${name}`);
+  expect((await lab.picture('images')).links).toMatchObject([{ from: manager, label: '↑ push' }]);
+});
+
 test('a deployment from another host is marked on that host', async () => {
   await build('one');
   await lab.run(`docker push ${name}`);
