@@ -54,8 +54,8 @@ steps:
         mark: must be a list
 
   private:
-    diagram: networks
-    focus: ingress
+    diagram: stack
+    focus: shop
     checks:
       - { service: shop_db, publish: none }
       - { stack: shop, redeployed: web }
@@ -113,10 +113,13 @@ steps:
         mark: password
 
   quotes:
-    diagram: architecture
+    diagram: containers
     checks:
       - { service: shop_web, running: 3 }
       - { stack: shop, redeployed: db }
+      - id: loaded
+        run: '! docker service inspect shop_db | grep -q ''POSTGRES_PASSWORD="'''
+        quiet: true
       - { id: answers, requests: shop_web, response: 'Orders:' }
       - { id: connected, service: shop_web, env: DB_HOST=db, quiet: true }
     solution:
@@ -152,8 +155,8 @@ steps:
       - docker exec -i $(docker ps -qf name=shop_db) psql -q -U postgres -v ON_ERROR_STOP=1 < orders.sql
 
   cut-over:
-    diagram: replicas
-    focus: shop_web
+    diagram: data
+    focus: shop_orders
     setup:
       # They may have gone home by now.
       - { host: office, run: docker restart -t 0 customers }

@@ -82,6 +82,8 @@ quotes:
       unmet: answers
     - actions: [docker service update --env-add DB_PASSWORD=tea-for-two shop_web, curl swarm-manager:8080]
       unmet: { stack: shop, redeployed: db }
+    - actions: ['sed -i ''s/"//g'' .env', docker stack deploy -c stack.yml shop, sleep 60, curl swarm-manager:8080]
+      unmet: loaded
     # Without a database, the shop keeps its orders in memory.
     - actions: [sed -i /env_file/d stack.yml, sh deploy.sh, curl swarm-manager:8080]
       unmet: connected

@@ -5,13 +5,13 @@ import { useLab } from '../context.tsx';
 
 const nameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
 
-/** The files of a directory, as `ls` shows them, and files elsewhere that have unsaved edits. */
+/** The files of a directory, without hidden ones except Docker's, and files elsewhere that have unsaved edits. */
 export function FileList({ t }: { t: Messages }): JSX.Element {
   const { editor } = useLab();
   const { folder, opened, unsaved } = editor;
   const { host, path, names } = folder.value;
   const inside = (name: string): string => `${path === '/' ? '' : path}/${name}`;
-  const shown = names.filter((name) => !name.startsWith('.'));
+  const shown = names.filter((name) => !name.startsWith('.') || /^\.(env|dockerignore)\b/.test(name));
   const folders = shown.filter((name) => name.endsWith('/'));
   const files = shown.filter((name) => !name.endsWith('/')).map(inside);
   const elsewhere = [...unsaved.value.values()].filter((each) => each.host !== host || !files.includes(each.path));

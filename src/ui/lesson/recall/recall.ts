@@ -17,6 +17,9 @@ export const stepsOf = (lesson: string, { steps }: Pick<LessonDocument, 'steps'>
 /** The number of steps that print a command before later ones ask for it. */
 const printed = 2;
 
+/** A longer word, such as a template, could only be copied. */
+const longestValue = 40;
+
 const count = (word: string, words: readonly string[]): number => words.filter((each) => each === word).length;
 
 /** The usage that describes a whole line: a single command without other flags, or more of the same. */
@@ -46,7 +49,7 @@ export function recalled(steps: readonly StepCommands[], usages: readonly Usage[
     const here = new Set<Usage>();
     for (const line of step.lines) {
       const usage = usageOf(line, usages, matchers);
-      if (!usage) continue;
+      if (!usage || line.split(' ').some((word) => word.length > longestValue)) continue;
       if ((times.get(usage) ?? 0) >= printed) found.set(recallKey(step, line), usage);
       else here.add(usage);
     }

@@ -145,7 +145,7 @@ export class Advice {
     if (run?.view && found?.lasts?.(run.view))
       this.#lasting.set(command.host, { text: found.message, applies: found.lasts });
     const lasting = this.#lasting.get(command.host);
-    const text = remaining ?? found?.message ?? editor.adviceOn(command) ?? lasting?.text;
+    const text = remaining ?? editor.adviceOn(command) ?? found?.message ?? lasting?.text;
     this.#give(command.host, text, text === lasting?.text ? lasting?.applies : undefined);
   }
 
