@@ -64,7 +64,6 @@ export function Tabs(props: {
             data-control={tab.control}
             {...(tab.prefix !== undefined && {
               class: 'mono',
-              'aria-label': tab.label,
               style: { '--letters': tab.label.length - Math.max(0, tab.prefix.length - 1) },
             })}
             aria-selected={tab.id === selected}
@@ -76,7 +75,7 @@ export function Tabs(props: {
             }}
           >
             {tab.icon && <Icon name={tab.icon} />}
-            {tab.prefix === undefined ? tab.label : <ShortName name={tab.label} prefix={tab.prefix} />}
+            {tab.prefix === undefined ? tab.label : <ShortName name={tab.label} prefix={tab.prefix} isLabel />}
             {tab.note && <small>{tab.note}</small>}
           </button>
         ))}

@@ -11,7 +11,7 @@ const list = "docker service ps --format 'table {{.Name}}\\t{{.Node}}\\t{{.Desir
 
 const rowsWith = (page: Page, text: RegExp): Locator =>
   page.locator('.screen:not([hidden]) .xterm-rows > div').filter({ hasText: text });
-const task = (page: Page, name: string): Locator => page.locator(`#map .cell[aria-label^="${name} "]`);
+const task = (page: Page, name: string): Locator => page.locator(`#map .cell:has([aria-label^="${name} "])`);
 const highlighted = (page: Page): Promise<string[]> =>
   page.evaluate(() => [...(CSS.highlights.get('pointed') ?? [])].map(String));
 

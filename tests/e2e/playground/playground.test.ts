@@ -48,7 +48,7 @@ test('a lab of one’s own has a name, and is found again after a reload, Back, 
   await page.keyboard.press('Enter');
   await expect(page.getByRole('heading', { name: w.savedLabs })).toBeFocused();
   expect(await violations(page)).toEqual([]);
-  await page.getByRole('link', { name: fill(w.open, { name: 'Second shop' }) }).click();
+  await page.getByTitle(fill(w.open, { name: 'Second shop' })).click();
   await manager.enter();
   expect(await manager.output('cat note')).toBe('mine');
   await page.getByRole('button', { name: `${w.delete}: Second shop` }).click();

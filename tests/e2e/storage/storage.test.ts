@@ -82,7 +82,7 @@ test(
     await page.keyboard.press('Enter');
     await expect(page.getByRole('alert')).toHaveText(w.notChanged.full);
     await page.reload();
-    await expect(page.getByRole('link', { name: fill(w.open, { name: 'One' }) })).toBeVisible();
+    await expect(page.getByTitle(fill(w.open, { name: 'One' }))).toBeVisible();
   },
 );
 

@@ -119,7 +119,7 @@ export function SavedLabs({ labs, current, courseLab }: Props): JSX.Element | nu
         <a
           class="grow"
           href={addressOf(name)}
-          aria-label={fill(w.open, { name: shown })}
+          title={fill(w.open, { name: shown })}
           aria-current={name === current ? 'page' : undefined}
         >
           <b class="clip">{shown}</b>

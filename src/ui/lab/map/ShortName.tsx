@@ -1,11 +1,23 @@
 import type { JSX } from 'preact';
 import { nameParts } from './model/names.ts';
 
+interface Props {
+  name: string;
+  prefix?: string | undefined;
+  /** It names a control. Browsers would put spaces between its parts. */
+  isLabel?: boolean;
+}
+
 /** A name in a monospace font. Where it doesn't fit, it loses its prefix, and after that `…` replaces the end of its stem. */
-export function ShortName({ name, prefix = '' }: { name: string; prefix?: string | undefined }): JSX.Element {
+export function ShortName({ name, prefix = '', isLabel }: Props): JSX.Element {
   const { stem, number } = nameParts(name, prefix);
   return (
-    <span class="short-name" title={name} style={{ '--all': name.length, '--prefix': prefix.length }}>
+    <span
+      class="short-name"
+      title={name}
+      {...(isLabel && { role: 'img', 'aria-label': name })}
+      style={{ '--all': name.length, '--prefix': prefix.length }}
+    >
       {prefix && <span class="prefix">{prefix}</span>}
       <span class="clip">{stem}</span>
       {number}

@@ -9,7 +9,7 @@ export const experiment = {
   results: 'Results',
   was: 'last run: {value}',
   same: 'same as last run',
-  tried: 'What you’ve tried: {n} of {all}',
+  tried: 'What you’ve tried: {n}/{all}',
   seconds: '{n} s',
   never: 'not within {n} s',
   yes: 'Yes',

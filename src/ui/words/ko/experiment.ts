@@ -11,7 +11,7 @@ export const experiment: typeof en.experiment = {
   results: '결과',
   was: '이전 설정: {value}',
   same: '이전 설정과 같음',
-  tried: '지금까지 해 본 조합: {all}개 중 {n}개',
+  tried: '지금까지 해 본 조합: {n}/{all}',
   seconds: '{n}초',
   never: '{n}초가 지나도 안 됨',
   yes: '예',

@@ -46,7 +46,6 @@ export function WorkloadItem({ item, drawing }: Props): JSX.Element {
         type="button"
         class={look === 'past' ? 'cell past' : 'cell'}
         ref={connectPopover}
-        aria-label={partsOf(about.join('. ')).join('')}
         aria-expanded={isOpen}
         title={partsOf(about.join('\n')).join('')}
         data-anchor={id}
@@ -54,7 +53,7 @@ export function WorkloadItem({ item, drawing }: Props): JSX.Element {
         {...targets.target(id)}
         {...pointer}
       >
-        <span class="figure" ref={figure}>
+        <span class="figure" ref={figure} role="img" aria-label={partsOf(about.join('. ')).join('')}>
           <span class="symbol">
             <Hex
               {...symbolOf(item, palette.of)}

@@ -102,7 +102,7 @@ export const map = {
   linkTo: 'Link from {host} to {peer}',
   links: { good: 'normal', cut: 'cut', oneWay: 'cut one way', slow: 'slow', lossy: 'lossy', unknown: 'unknown' },
   plugAgain: 'Plug in again',
-  plugAgainOf: 'Plug in the cable from {host} to {peer} again',
+  plugAgainOf: 'Plug in again: the cable from {host} to {peer}',
   registry: 'Registry',
   registryCut: 'unreachable',
   registrySlow: 'slow',

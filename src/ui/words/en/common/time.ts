@@ -8,7 +8,7 @@ export const time = {
   labMenu: 'Lab options',
   settle: 'Fast-forward until the cluster settles',
   settleShort: 'Fast-forward',
-  stopSkipping: 'Stop fast-forwarding',
+  stopSkipping: 'Stop the fast-forward',
   skipping: 'fast-forwarding',
   settled: 'The cluster has settled',
   notSettled: 'Still not settled after two minutes',

@@ -27,7 +27,7 @@ export const browser: typeof en.browser = {
   recentRequests: '최근 요청',
   whoAnswered: '응답한 컨테이너',
   nobodyYet: '아직 없음',
-  showPath: '{n}번 요청의 경로를 클러스터 화면에서 보기',
+  showPath: '요청 {n} 경로를 클러스터 화면에서 보기',
   client: '클라이언트',
   sent: '요청을 보낸 호스트',
   entered: '요청을 받은 노드',
