@@ -107,7 +107,8 @@ export async function compare(
 
   const differences = differencesOf(before, after, conversion.changes);
   const unlisted = differences.flatMap(({ service, aspect, subject, isListed }) =>
-    isListed ? [] : `${service} (${aspect}: ${subject})`,
+    // The list tells the owner to write a health check, and the rehearsal judges it.
+    isListed || (isEdited && subject === 'health check') ? [] : `${service} (${aspect}: ${subject})`,
   );
   if (unlisted.length === 0) return { verdict: 'same', summary: words.same, differences };
   const verdict = isEdited ? 'edited' : 'fault';
