@@ -35,7 +35,7 @@ interface Work {
   readonly builds: Map<string, string[]>;
   /** Commands that keep the result's folder out of a build's context. */
   readonly ignores: Set<string>;
-  /** The databases whose tag names no version, by the variable that gets the image which they run today. */
+  /** The services whose tag names no version, by the variable that gets the image which they run today. */
   readonly versions: Map<string, string>;
   readonly stores: Map<string, Store>;
   readonly networks: string[];

@@ -12,8 +12,8 @@ import { composeFile, filePaths, isStarted, onLinux, resourceVariables, writePro
 import { stackFolder, writeStack } from './under-swarm.ts';
 
 export interface Comparison {
-  /** `same`: the list explains every difference. `incomplete`: one side didn't run. `edited`: the owner's edits make a difference. `fault`: our bug. */
-  readonly verdict: 'same' | 'incomplete' | 'edited' | 'fault';
+  /** `same`: the list explains every difference. `incomplete`: one side didn't run. `edited` and `loses-data`: the owner's edits make a difference. `fault`: our bug. */
+  readonly verdict: 'same' | 'incomplete' | 'edited' | 'loses-data' | 'fault';
   readonly summary: Text;
   readonly differences: readonly Difference[];
 }
@@ -111,6 +111,15 @@ export async function compare(
     isListed || (isEdited && subject === 'health check') ? [] : `${service} (${aspect}: ${subject})`,
   );
   if (unlisted.length === 0) return { verdict: 'same', summary: words.same, differences };
+  const emptied = differences.flatMap(({ service, subject, isListed }) =>
+    !isListed &&
+    subject.startsWith('write ') &&
+    [...(before.get(service)?.values() ?? [])].some((fact) => fact.subject === subject)
+      ? `${service} (${subject.slice('write '.length)})`
+      : [],
+  );
+  if (isEdited && emptied.length > 0)
+    return { verdict: 'loses-data', summary: say(words.losesData, { names: emptied.join(', ') }), differences };
   const verdict = isEdited ? 'edited' : 'fault';
   return { verdict, summary: say(words[verdict], { names: unlisted.join(', ') }), differences };
 }

@@ -28,6 +28,14 @@ function projectPaths(plan: Plan): Map<Written, Path> {
   return found;
 }
 
+/** Traefik's labels are under `deploy` now. */
+function movedPath(plan: Plan, document: Document, path: Path): Path {
+  const [section, service, ...rest] = path;
+  if (section !== 'services' || service === undefined || rest[0] !== 'labels') return path;
+  const isMoved = document.hasIn([section, plan.serviceName(String(service)), 'deploy', ...rest]);
+  return isMoved ? [section, service, 'deploy', ...rest] : path;
+}
+
 /** Puts each comment where its setting went, or else above the nearest key that is left. */
 function addComments(plan: Plan, document: Document): void {
   const paths = projectPaths(plan);
@@ -39,7 +47,10 @@ function addComments(plan: Plan, document: Document): void {
   };
   for (const written of new Set(plan.sources.values())) {
     if (!written.above && !written.beside) continue;
-    const path = paths.get(written) ?? (String(written.path[0]).startsWith('x-') ? [] : written.path);
+    const isExtension = String(written.path[0]).startsWith('x-');
+    // An override has replaced its list.
+    if (!paths.has(written) && !isExtension && typeof written.path.at(-1) === 'number') continue;
+    const path = movedPath(plan, document, paths.get(written) ?? (isExtension ? [] : written.path));
     const [section, service] = path;
     if (section === 'services' && service !== undefined && !plan.drafts.has(String(service))) continue;
     let [head, node, isExact]: [unknown, unknown, boolean] = [document, document.contents, true];

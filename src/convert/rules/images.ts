@@ -119,14 +119,16 @@ function addBuild(plan: Plan, service: string): string {
 
 const architectures: Readonly<Record<string, string>> = { amd64: 'x86_64', x86_64: 'x86_64', arm64: 'aarch64' };
 
-/** Swarm pulls a tag anew, and a newer major version can't open a database's files, or upgrades them for good. */
+/** Swarm pulls a tag anew, and a newer version may not open the app's data, or may migrate it for good. */
 function pulledImage(plan: Plan, { name, spec, path }: Draft): string {
   const { image = '' } = spec;
   const at = [...path, 'image'];
-  if (!databaseOf(spec) || /@|:[^:/]*\d[^:/]*$/.test(image.replace(/alpine[\d.]+/, ''))) return plan.text(at, image);
+  const reachesData =
+    spec.volumes?.some(({ type }) => type === 'volume') || Object.values(plan.read.project.services).some(databaseOf);
+  if (!reachesData || /@|:[^:/]*\d[^:/]*$/.test(image.replace(/alpine[\d.]+/, ''))) return plan.text(at, image);
   const variable = `STACK_IMAGE_${name.replace(/\W/g, '_').toUpperCase()}`;
   plan.work.versions.set(variable, name);
-  plan.note('database-version', at, { values: { image } });
+  plan.note('image-version', at, { values: { image } });
   return `\${${variable}:-${image}}`;
 }
 

@@ -1,4 +1,4 @@
-import { repositoryOf } from '../../lab/rules/workloads.ts';
+import { lacksVipLabel, repositoryOf, swarmLabelPrefix } from '../../lab/rules/workloads.ts';
 import { append, mapAt, type Draft, type Fields, type Plan } from '../plan.ts';
 import type { Subject } from '../types.ts';
 import { networkName } from './networks.ts';
@@ -71,6 +71,7 @@ export function convertTraefik(plan: Plan): void {
     }
   }
   const { networks } = plan.read.project;
+  const prefix = swarmLabelPrefix(proxies[0]?.spec.image);
   for (const draft of routed) {
     const labels = mapAt(draft.deploy, 'labels');
     const all = Object.entries(mapAt(draft.out, 'labels'));
@@ -81,13 +82,15 @@ export function convertTraefik(plan: Plan): void {
           ? Object.keys(networks).find((each) => networks[each]?.name === draft.spec.labels?.[key])
           : undefined;
       const isRenamed = network !== undefined && networkName(plan, network) !== networks[network]?.name;
-      labels[proxies.some(isVersion2) ? key : key.replace(/^traefik\.docker\./, 'traefik.swarm.')] = isRenamed
-        ? networkName(plan, network)
-        : value;
+      labels[key.replace(/^traefik\.docker\./, prefix)] = isRenamed ? networkName(plan, network) : value;
     }
     draft.out['labels'] =
       all.length > moved.length ? Object.fromEntries(all.filter(([key]) => !moved.includes(key))) : undefined;
     plan.note('traefik-labels', [...draft.path, 'labels']);
     addPort(plan, draft, labels);
+    const isDirect = draft.spec.labels?.['traefik.enable'] === 'false' || draft.deploy['endpoint_mode'] === 'dnsrr';
+    if (isTraefik(draft) || isDirect || !lacksVipLabel(moved)) continue;
+    labels[`${prefix}lbswarm`] = 'true';
+    plan.note('traefik-vip', [...draft.path, 'labels']);
   }
 }

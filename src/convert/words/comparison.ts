@@ -21,6 +21,10 @@ export const comparisonWords = {
     '비교하지 못했어요. 고친 stack.yml이 에뮬레이터의 스웜에서 시작되지 않아요: {message}',
     "Not compared, because your version of stack.yml doesn't start on the emulated swarm: {message}",
   ),
+  losesData: text(
+    'stack.yml을 고쳐서 기존 데이터를 찾지 못하거나 쓰지 못하게 돼요: {names}. 볼륨 이름과 제약 조건을 확인하세요.',
+    "After your edits of stack.yml, the existing data is missing or read-only in {names}. Check the volumes' names and the constraints.",
+  ),
   edited: text(
     'stack.yml을 고쳐서 컨테이너가 받는 것이 달라졌어요. 의도한 것인지 확인하세요: {names}',
     'Your edits of stack.yml change what the containers get. Check that you mean to: {names}',

@@ -9,14 +9,14 @@ export const dataWords = {
     ),
     lesson: 'volumes#moved',
   },
-  'database-version': {
+  'image-version': {
     what: text(
       '{image}에는 버전이 없어서, DEPLOY.md가 지금 실행 중인 이미지로 고정해요.',
       "{image} names no version, so DEPLOY.md pins the image that's running today.",
     ),
     why: text(
-      'Swarm은 태그를 새로 받아 오는데, 메이저 버전이 바뀌면 기존 데이터 파일을 열지 못할 수 있어요.',
-      'Swarm would pull the tag again, and a newer major version may not open the existing files.',
+      'Swarm은 태그를 새로 받아 오는데, 새 버전은 기존 데이터를 열지 못하거나 되돌릴 수 없게 바꿀 수 있어요.',
+      'Swarm would pull the tag again, and a newer version may not open the existing data, or may migrate it for good.',
     ),
     lesson: 'delivery#push',
   },

@@ -60,8 +60,8 @@ export const guideWords = {
     "The stack uses the existing volumes. Check that they're here, because a missing one would be created empty.",
   ),
   versions: text(
-    '데이터베이스를 지금 실행 중인 버전으로 고정하세요.',
-    "Pin each database to the version that it's running now.",
+    '버전이 없는 이미지를 지금 실행 중인 것으로 고정하세요. 나중에 올릴 때는 `stack.yml`의 `image` 값을 통째로 바꾸세요.',
+    "Pin each image without a version to the one that's running now. To upgrade it later, replace the whole value of its `image` in `stack.yml`.",
   ),
   dump: text(
     '데이터베이스가 떠 있는 동안 백업하세요. 복원하는 명령은 8단계에 있어요.',

@@ -111,6 +111,17 @@ export const networkWords = {
     ),
     lesson: 'front-door#route',
   },
+  'traefik-vip': {
+    what: text(
+      'Traefik이 요청을 서비스의 VIP로 보내요(lbswarm).',
+      "Traefik sends requests to the service's VIP (lbswarm).",
+    ),
+    why: text(
+      'Traefik의 태스크 목록은 15초마다 갱신돼서, 그대로 두면 릴리스 중에 이미 내려간 태스크로 요청이 가요.',
+      'Its own list of tasks can be 15 seconds old, so in a release it would send requests to tasks that are gone.',
+    ),
+    lesson: 'front-door#release',
+  },
   'traefik-provider': {
     what: text(
       'Traefik이 스웜의 서비스를 찾도록 프로바이더를 바꿨어요.',

@@ -10,6 +10,14 @@ export const repositoryOf = (image: string): string =>
 /** Whether an image's name begins with a registry's address. */
 export const namesRegistry = (image: string): boolean => /^(?:[^/]*[.:][^/]*|localhost)\//.test(image);
 
+/** The prefix of the labels with a Traefik's settings for a swarm. */
+export const swarmLabelPrefix = (image = ''): string =>
+  /:v?(2|3\.[01])(\.|$)/.test(image) ? 'traefik.docker.' : 'traefik.swarm.';
+
+/** Whether Traefik would keep its own list of a service's tasks for no reason. Sticky sessions need that list. */
+export const lacksVipLabel = (labels: readonly string[]): boolean =>
+  !labels.some((key) => /\.lbswarm$|\.sticky(\.|$)/i.test(key));
+
 export const isWithin = (path: string, folder: string): boolean => `${path}/`.startsWith(folder.replace(/\/?$/, '/'));
 
 export const oneOffJobNames = /(^|[-_.])(init|setup|seed|migrat(e|ions?))([-_.]|$)/i;

@@ -106,6 +106,45 @@ it.each([
   expect([kinds.includes('all-pinned'), converted(shop).kinds.includes('all-pinned')]).toEqual([true, false]);
 });
 
+it.each([
+  ['v3.6', '', { 'traefik.swarm.lbswarm': 'true' }],
+  ['v3.1', '', { 'traefik.docker.lbswarm': 'true' }],
+  ['v2.11', '', { 'traefik.docker.lbswarm': 'true' }],
+  ['v3.6', ', traefik.http.services.a.loadbalancer.sticky.cookie=true', {}],
+])('has Traefik %s send requests to the VIP, unless sessions are sticky: %j', (version, sticky, expected) => {
+  const { stack } = converted(`services:
+  proxy: { image: "traefik:${version}", command: [--providers.docker] }
+  app: { build: ., expose: [80], labels: [traefik.enable=true${sticky}] }`);
+  const labels = Object.entries(stack.services['app']!.deploy['labels'] as object);
+  expect(Object.fromEntries(labels.filter(([key]) => key.endsWith('lbswarm')))).toEqual(expected);
+});
+
+it("doesn't upgrade an app with data during the move", () => {
+  const images = (more: string): unknown[] =>
+    Object.values(converted(`services: { app: { image: "wger/server:latest" }${more} }`).stack.services).map(
+      ({ image }) => image,
+    );
+  expect(images(', db: { image: "postgres:16" }')).toEqual(['${STACK_IMAGE_APP:-wger/server:latest}', 'postgres:16']);
+  expect(images('')).toEqual(['wger/server:latest']);
+});
+
+it('keeps comments with their labels, and drops those of a list that was replaced', () => {
+  const { file } = converted({
+    'compose.yaml': `services:
+  app:
+    image: a:1
+    command:
+      # Debugging
+      - --debug
+    labels:
+      # Public
+      - traefik.enable=true`,
+    'compose.override.yaml': 'services: { app: { command: [--quiet] } }',
+  });
+  expect(file('stack.yml')).toMatch(/# Public\n +traefik.enable/);
+  expect(file('stack.yml')).not.toContain('Debugging');
+});
+
 it('takes a registry with a slash at its end', () => {
   expect(converted(shop, { registry: 'ghcr.io/team/' }).variables['STACK_REGISTRY']).toBe('ghcr.io/team');
 });
