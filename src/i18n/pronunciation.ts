@@ -34,7 +34,7 @@ export const endings: readonly (readonly [RegExp, Ending])[] = [
   [/(ng|[aeiouy][mn]|[mn])$/, 'consonant'], // Running 러닝, Shutdown 셧다운, swarm 스웜
   [/[mn]e$/, 'consonant'], // volume 볼륨, engine 엔진
   [/(l|le)$/, 'rieul'], // global 글로벌, file 파일
-  [/ck$|ook$|c$/, 'consonant'], // stack 스택, book 북, public 퍼블릭
+  [/ck$|ook$|[aeiou]c$/, 'consonant'], // stack 스택, book 북, public 퍼블릭
   [/b$|[aeiou]p$/, 'consonant'], // web 웹, job 잡, app 앱
   [/[aeou]pp$/, 'consonant'],
   [/(?<![aeiou])[aeio]t$|out$|put$/, 'consonant'], // secret 시크릿, format 포맷, timeout 타임아웃

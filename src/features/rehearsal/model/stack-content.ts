@@ -63,6 +63,7 @@ export interface ServiceContent {
   readonly deploy?: {
     readonly mode?: string;
     readonly replicas?: number;
+    readonly endpoint_mode?: string;
     readonly labels?: Readonly<Record<string, string>>;
     readonly resources?: { readonly reservations?: object };
     readonly update_config?: {

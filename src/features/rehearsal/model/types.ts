@@ -186,6 +186,8 @@ export interface Release {
   readonly updated?: readonly string[];
   /** Virtual seconds until all services were up; absent: they never were. */
   readonly took?: number;
+  /** The stack has routes through Traefik, which the requests didn't take. */
+  readonly skipsRoutes?: true;
   readonly services: readonly Availability[];
 }
 

@@ -94,6 +94,10 @@ const texts = {
     ko: '각 상황은 한 번씩만 해 봤어요. 태스크 배치와 타이밍은 할 때마다 달라서 실제 숫자는 다를 수 있어요.',
     en: 'Each trial ran once. Placement and timing are partly chance, so real numbers may differ.',
   },
+  unrouted: {
+    ko: 'Traefik의 라우트로는 요청을 보내지 않았어요. 요청 수에는 Traefik이 직접 답한 것만 들어 있어요.',
+    en: "No requests were sent along Traefik's routes. Those to its ports only show that Traefik itself answers.",
+  },
   udp: { ko: 'UDP 포트에는 요청을 보내지 않았어요: {names}', en: 'No requests were sent to the UDP port{s} {names}.' },
   spared: {
     ko: '이 스택의 태스크가 가장 많은 노드 {most}대만 꺼 봤어요. 나머지 노드: {names}',
@@ -257,6 +261,7 @@ export function untriedOf(setup: RehearsalSetup, { facts, content: { services = 
     ...(release && Object.values(services).some(isPublic) ? [texts.publicPrograms] : []),
     ...(release?.isNext ? [texts.forced] : []),
     ...(losses.length > 0 ? [texts.chance] : []),
+    ...(release?.skipsRoutes ? [texts.unrouted] : []),
     ...about(texts.udp, udp),
     ...about(texts.spared, spared, { most }),
   ];

@@ -7,6 +7,7 @@ import { Icon } from '../../../ui/controls/icons.tsx';
 import { RichText } from '../../../ui/controls/RichText.tsx';
 import { useRehearsal } from './context.ts';
 import { LineLink } from './parts.tsx';
+import { placeholder } from './state/without-passwords.ts';
 
 /** The values of the variables that the files use. */
 export function VariablesTab(): JSX.Element {
@@ -81,7 +82,7 @@ function Variable({ name, line }: UsedVariable): JSX.Element {
         <span class="row">
           {/* Browsers would offer to save the value of a password field. */}
           <input
-            class={isShown || !value ? 'mono' : 'mono masked'}
+            class={isShown || !value || value.includes(placeholder) ? 'mono' : 'mono masked'}
             aria-label={name}
             placeholder={value === undefined ? w.variables.unset : ''}
             value={value ?? ''}

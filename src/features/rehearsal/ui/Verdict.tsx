@@ -31,7 +31,8 @@ export function summaryOf({ refusal, release, upAfter, verdict }: Rehearsal, w: 
   const staysUp = release?.services.every(({ before, fewest }) => before === 0 || fewest > 0);
   const requests = lost > 0 ? [fill(w.summary.lost, { asked, lost, services })] : [];
   const all = requestsOf(release?.services ?? []);
-  if (staysUp && all.asked > 0 && all.lost === 0)
+  if (release?.skipsRoutes) requests.push(w.summary.skipsRoutes);
+  else if (staysUp && all.asked > 0 && all.lost === 0)
     requests.push(fill(release?.isNext ? w.summary.nextNoneLost : w.summary.noneLost, all));
   return [...requests, upAfter === undefined ? w.summary.notUp : fill(w.summary.upAfter, { n: upAfter })].join(' ');
 }
@@ -63,6 +64,10 @@ function conversionHeadline(session: RehearsalSession, locale: Locale, w: Rehear
 function headlineOf(session: RehearsalSession, locale: Locale, w: RehearsalWords): Headline {
   const [attempt, report, draft] = [session.attempt.value, session.report.value, session.draft.value];
   if (!attempt && report) {
+    const comparison = session.comparison.value;
+    // A rehearsal starts with empty volumes, so it can't see this.
+    if (typeof comparison === 'object' && comparison.verdict === 'loses-data')
+      return { title: w.project.losesData, about: comparison.summary[locale], outcome: 'fails' };
     const { verdict } = report.rehearsal;
     return { title: verdict.text[locale], about: summaryOf(report.rehearsal, w), outcome: verdict.outcome };
   }
@@ -97,23 +102,23 @@ export function Verdict({ report }: { report: Report | undefined }): JSX.Element
         )}
       </div>
       {report && <Guesses rehearsal={report.rehearsal} />}
-      <NextSteps report={report} />
+      <NextSteps report={report} isReady={outcome === 'passes'} />
     </div>
   );
 }
 
-function NextSteps({ report }: { report: Report | undefined }): JSX.Element {
+function NextSteps({ report, isReady }: { report: Report | undefined; isReady: boolean }): JSX.Element {
   const { session, w, watch } = useRehearsal();
   const draft = session.draft.value;
   const converted = finishedConversion(draft);
-  const { missingFiles = [], verdict, changes = [] } = report?.rehearsal ?? {};
+  const { missingFiles = [], changes = [] } = report?.rehearsal ?? {};
   return (
     <div class="row wrapping next-steps">
       {missingInput(draft) === 'folder' && (
         <OpenButton kind="folder" class="btn primary" label={w.project.start.folder} />
       )}
       {!draft.compose && missingFiles.slice(0, 3).map(({ path }) => <AddFile key={path} path={path} />)}
-      {converted && <Download converted={converted} isNext={verdict?.outcome === 'passes'} />}
+      {converted && <Download converted={converted} isNext={isReady} />}
       {/* If Docker can't read the file, the lab would be empty. */}
       {changes.length > 0 && (
         <button

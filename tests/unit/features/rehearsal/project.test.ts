@@ -117,6 +117,13 @@ test('the comparison follows the stack file through an edit and an undo', async 
   expect(compared).toEqual([stack, `${stack}# fixed\n`, stack]);
 });
 
+test("a project's .env is read as Compose does, whichever tab it's opened in", async () => {
+  const { session, open } = page();
+  await open(shop);
+  const { texts, variables } = await withFiles(session.draft.value, [picked('env.txt', 'A=${B}')], 'variables');
+  expect([texts, variables]).toEqual([{ '.env': 'A=${B}' }, {}]);
+});
+
 test('a zip file has to be unpacked first', async () => {
   await expect(withFiles(emptyDraft, [picked('shop-swarm.zip')], 'stack')).rejects.toThrow('archive');
 });

@@ -18,7 +18,7 @@ import { exposedPorts, removedPorts, silentPorts } from './ports.ts';
 import { refusal } from './refusals.ts';
 import { gaps, jobs } from './release.ts';
 import { changedDataFolders, replacedVolumes } from './replaced-data.ts';
-import { brokenRoutes, oldClients, traefikLabels } from './routes.ts';
+import { brokenRoutes, oldClients, staleTasks, traefikLabels } from './routes.ts';
 import { blankVariables, dollarSigns, unsetVariables, withMissingVariable } from './variables.ts';
 import { withVersion } from './version.ts';
 import { sharedDatabases, sharedFolders, twoWriters } from './writers.ts';
@@ -48,6 +48,7 @@ const versionRules: readonly Rule[] = [
   ...[twoWriters, sharedFolders, sharedDatabases, unnamedData, withoutVolume, dividedData, sharedVolumes, unpinnedData],
   ...[
     oldClients,
+    staleTasks,
     unsetVariables,
     unmountedSecrets,
     localImages,

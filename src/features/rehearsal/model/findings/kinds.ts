@@ -53,6 +53,7 @@ const table = {
   'removed-port': {},
   'traefik-labels': unreachable,
   'old-client': {},
+  'stale-tasks': {},
   'unknown-host': {},
 
   gap: {

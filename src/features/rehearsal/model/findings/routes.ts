@@ -1,4 +1,5 @@
 import { isPlain } from '../../../../lab/script/guards.ts';
+import { lacksVipLabel, swarmLabelPrefix } from '../../../../lab/rules/workloads.ts';
 import { say, text } from '../../../../i18n/text.ts';
 import { listOf, type Edit } from '../fixes/edit.ts';
 import { at, contentFor, perService, runningContent, servicesIn, type Context } from './context.ts';
@@ -23,15 +24,24 @@ const texts = {
     ko: '{service}의 Traefik은 Docker Engine 29가 거부하는 옛 API 버전을 써서 라우트를 하나도 찾지 못해요. 3.6.1이나 2.11.31 이상으로 올리세요. 스웜이 Engine 28이라면 그 버전으로 리허설하세요(--engine).',
     en: 'The Traefik in {service} finds no routes, because Docker Engine 29 refuses its old API version. Upgrade it to at least 3.6.1 or 2.11.31. If your swarm runs Engine 28, rehearse on that (--engine).',
   },
+  stale: {
+    ko: '릴리스 중에 Traefik이 이미 내려간 {service}의 태스크로 요청을 보내요. 태스크 목록을 15초마다 갱신하기 때문이에요.',
+    en: 'In a release, Traefik sends requests to tasks of {service} that are gone, because its list of them can be 15 seconds old.',
+  },
+  useVip: text(
+    'Traefik이 요청을 {service}의 VIP로 보내게 해요.',
+    'Have Traefik send requests to the VIP of {service}.',
+  ),
   enable: text('traefik.enable 라벨', 'the traefik.enable label'),
   port: text('서비스의 포트를 지정하는 라벨', "the label with the service's port"),
   network: text('Traefik과 함께 쓰는 네트워크', 'the network that they share'),
   socket: text('Traefik의 Docker 소켓 마운트', "Traefik's mount of the Docker socket"),
 };
 
+const isTraefik = (image: string): boolean => /(^|\/)traefik([:@]|$)/.test(image);
 const isForTraefik = (label: string): boolean => /^traefik\./i.test(label);
 
-const hasRoute = (labels: Readonly<Record<string, string>> = {}): boolean =>
+export const hasRoute = (labels: Readonly<Record<string, string>> = {}): boolean =>
   Object.entries(labels).some(
     ([key, value]) => isForTraefik(key) && !(/^traefik\.enable$/i.test(key) && value === 'false'),
   );
@@ -81,6 +91,37 @@ export const traefikLabels = perService((context, service, { labels, deploy }) =
   };
 });
 
+/** A routed service that stays up in a release, but whose tasks Traefik chooses by itself. */
+export const staleTasks = perService((context, service, { image = '', deploy }) => {
+  const keys = Object.keys(deploy?.labels ?? {});
+  const { release, changes } = context.facts;
+  const isReleased =
+    release?.updated?.includes(service) ?? changes.some((each) => each.service === service && each.replaced > 0);
+  const staysUp = release?.services.some((each) => each.service === service && each.fewest > 0);
+  const isRouted = hasRoute(deploy?.labels) && keys.some((key) => key.startsWith('traefik.http.'));
+  if (!isReleased || !staysUp || !isRouted || isTraefik(image) || !lacksVipLabel(keys)) return [];
+  if (deploy?.labels?.['traefik.enable'] === 'false' || deploy?.endpoint_mode === 'dnsrr') return [];
+  const proxy = servicesIn(context).find(([, each]) => isTraefik(each.image ?? ''))?.[1];
+  // Traefik refuses a mix of the two prefixes.
+  const prefix = keys.map((key) => /^traefik\.(docker|swarm)\./.exec(key)?.[0]).find(Boolean);
+  const label = `${prefix ?? swarmLabelPrefix(proxy?.image)}lbswarm`;
+  const path = ['services', service, 'deploy', 'labels'];
+  const file = context.lines.lineOf(path)?.file;
+  const update = (old: unknown): unknown =>
+    isPlain(old) ? { ...old, [label]: 'true' } : [...listOf(old), `${label}=true`];
+  return {
+    kind: 'stale-tasks',
+    weight: 'serious',
+    ...at(context, service, 'deploy.labels'),
+    what: say(texts.stale, { service }),
+    proposal: {
+      summary: say(texts.useVip, { service }),
+      edits: [{ path, update, ...(file !== undefined && { file }) }],
+    },
+    lesson: 'front-door#release',
+  };
+});
+
 export const oldClients = perService((context, service, { image = '' }) => {
   if (!context.observed.oldClients?.includes(service)) return [];
   const [place, what] = [at(context, service, 'image'), say(texts.tooOld, { service })];
@@ -91,7 +132,7 @@ export const oldClients = perService((context, service, { image = '' }) => {
 function lacksOf(context: Context, service: string) {
   const { deploy, networks = {} } = contentFor(context, service);
   const has = (label: RegExp): boolean => Object.keys(deploy?.labels ?? {}).some((key) => label.test(key));
-  const proxies = servicesIn(context).filter(([, { image = '' }]) => /(^|\/)traefik([:@]|$)/.test(image));
+  const proxies = servicesIn(context).filter(([, { image = '' }]) => isTraefik(image));
   const isMet = {
     enable: has(/^traefik\.enable$/i),
     port: has(/^traefik\.(.*\.)?(port|url)$/i),

@@ -101,7 +101,7 @@ export interface Supplied {
 
 /**
  * Supplies all external objects of a stack file. The content of a missing mount comes from the image, that of an external
- * secret is a single word. Images that were built by hand are replaced by stand-ins, on every host unless the lab's
+ * secret is a single word, or a comment if it's a settings file. Images that were built by hand are replaced by stand-ins, on every host unless the lab's
  * header describes them.
  *
  * @param printed the output of `docker stack config`
@@ -147,10 +147,15 @@ async function supplyObjects(lab: Lab, manager: string, stack: StackContent): Pr
       if (!external || (await runCommand(lab, manager, `docker ${kind} inspect ${quoted(name)}`)).exit === 0) continue;
       // Most subnets in stack files are in 10.0.0.0/8.
       const subnet = `172.30.${4 * Object.keys(lab.view().swarm?.networks ?? {}).length}.0/22`;
+      const isSettings = Object.values(stack.services ?? {}).some(({ secrets = [] }) =>
+        secrets.some(
+          ({ source, target = source }) => source === key && /\.(conf|cnf|cfg|ini|toml|ya?ml)$/.test(target),
+        ),
+      );
       const command =
         kind === 'network'
           ? `docker network create -d overlay --attachable --subnet ${subnet} ${quoted(name)}`
-          : `${contents[kind]} | docker ${kind} create ${quoted(name)} -`;
+          : `${isSettings ? "echo '#'" : contents[kind]} | docker ${kind} create ${quoted(name)} -`;
       await runCommand(lab, manager, command);
       supplied.push({ kind, name });
     }

@@ -1,5 +1,6 @@
 import type { Script } from '../../../../lab/index.ts';
 import { nextRelease, type Deployment } from '../deploy.ts';
+import { hasRoute } from '../findings/routes.ts';
 import { observeNextRelease } from '../observations.ts';
 import type { RehearsalSetup } from '../setup.ts';
 import type { TrialName } from '../types.ts';
@@ -41,6 +42,8 @@ export async function runTrials(
     facts = { ...facts, release: await nextRelease(stackLab, start.ports, released) };
     observed = { ...observed, next: await observeNextRelease(stackLab, facts.deployedAt) };
   }
+  const isRouted = Object.values(deployment.content.services ?? {}).some(({ deploy }) => hasRoute(deploy?.labels));
+  if (facts.release && isRouted) facts = { ...facts, release: { ...facts.release, skipsRoutes: true } };
   const results = await runner.finish();
   const [broken, losses] = [results.flatMap((each) => each.broken), results.flatMap((each) => each.losses)];
   return { ...deployment, facts: { ...facts, broken, losses }, observed, results };

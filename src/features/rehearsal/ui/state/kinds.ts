@@ -21,7 +21,12 @@ const depthOf = (path: string): number => path.split('/').length;
 export function composeCandidates(draft: Draft): string[] {
   const rank = (path: string): number => 2 * depthOf(path) + (usualName.test(path.replace(/.*\//, '')) ? 0 : 1);
   return pathsOf(draft)
-    .filter((path) => isYaml(path) && (/compose[^/]*$/i.test(path) || Object.hasOwn(draft.texts, path)))
+    .filter(
+      (path) =>
+        isYaml(path) &&
+        !path.startsWith('.github/') &&
+        (/compose[^/]*$/i.test(path) || Object.hasOwn(draft.texts, path)),
+    )
     .sort((a, b) => rank(a) - rank(b) || a.localeCompare(b));
 }
 

@@ -129,6 +129,7 @@ export async function withFiles(draft: Draft, files: readonly File[], tab: strin
     files.map(async (file) => [file.name, normalized(await textOf(file, file.name))] as const),
   );
   const [name = '', text = ''] = read[0] ?? [];
+  if (only && tab === 'variables' && draft.compose) return { ...draft, texts: { ...draft.texts, '.env': text } };
   if (only && tab === 'variables') return { ...draft, variables: { ...draft.variables, ...variablesIn(text) } };
   if (only && tab === 'before') return { ...draft, before: text };
 

@@ -51,6 +51,7 @@ export const project = {
   useRegistry: 'Use it',
   replaced: 'The new conversion replaced your edits at {keys}. Any others were kept.',
   compared: 'Compose and the stack:',
+  losesData: 'Not safe to deploy: the app wouldn’t find its data.',
   comparing: 'Running both to compare them…',
   notCompared: 'Not compared, because the emulator ran into an error.',
   otherChanges: { title: 'Other changes', about: 'These have safe defaults' },

@@ -133,6 +133,7 @@ export const rehearsal = {
   summary: {
     lost: '{lost} of {asked} requests to {services} {lost|fails|fail}.',
     noneLost: 'No request failed in this rehearsal.',
+    skipsRoutes: 'No requests were sent along Traefik’s routes, so try those in the lab.',
     nextNoneLost: 'In the next release, none of {asked} requests failed.',
     upAfter: 'All services are up after {n}\u00a0s.',
     notUp: 'Not every service came up.',

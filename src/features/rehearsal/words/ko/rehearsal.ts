@@ -134,6 +134,7 @@ export const rehearsal: typeof en.rehearsal = {
   summary: {
     lost: '{services}에 보낸 요청 {asked}개 중 {lost}개가 실패해요.',
     noneLost: '이번 리허설에서 실패한 요청은 없어요.',
+    skipsRoutes: 'Traefik의 라우트로는 요청을 보내지 않았으니 실습에서 직접 확인하세요.',
     nextNoneLost: '다음 릴리스에서는 요청 {asked}개가 모두 성공했어요.',
     upAfter: '{n}초 뒤에 모든 서비스가 떠요.',
     notUp: '끝까지 뜨지 않은 서비스가 있어요.',
