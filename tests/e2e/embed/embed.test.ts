@@ -147,7 +147,10 @@ for (const [language, colorScheme, width] of [
       const labs = await EmbeddedLab.all(page, 3);
       for (const lab of labs) await lab.frame.locator('#run').waitFor();
       expect(await found()).toEqual([]);
-      for (const lab of labs) await lab.start();
+      for (const lab of labs.slice(0, 2)) await lab.start();
+      // On a phone, the exercise opens with its text, and has no terminal yet.
+      await labs[2]!.frame.locator('#run').click();
+      await labs[2]!.frame.locator('.mbar, .xterm-rows').filter({ visible: true }).first().waitFor();
       expect(await found()).toEqual([]);
     },
   );
