@@ -51,6 +51,6 @@ export default {
     'scorm-again', // served to the browser by tests/e2e/embed/scorm.test.ts
     'pretendard', // imported by a style sheet
   ],
-  ignoreBinaries: ['apt-get', 'docker-registry', 'dpkg-deb', 'ldd', 'script', 'setpriv', 'unshare'],
+  ignoreBinaries: ['apt-get', 'docker-registry', 'dpkg-deb', 'script', 'setpriv', 'unshare'],
   ignoreExportsUsedInFile: true,
 } satisfies KnipConfig;
