@@ -75,7 +75,11 @@ export function Tabs(props: {
             }}
           >
             {tab.icon && <Icon name={tab.icon} />}
-            {tab.prefix === undefined ? tab.label : <ShortName name={tab.label} prefix={tab.prefix} isLabel />}
+            {tab.prefix === undefined ? (
+              tab.label
+            ) : (
+              <ShortName name={tab.label} prefix={tab.prefix} label={tab.label} />
+            )}
             {tab.note && <small>{tab.note}</small>}
           </button>
         ))}

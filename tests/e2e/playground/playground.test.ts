@@ -97,7 +97,7 @@ test(
     await page.getByLabel(fill(w.newName, { name: 'Shop' })).fill('Mine');
     await page.keyboard.press('Enter');
     await expect(page.getByRole('heading', { level: 1 })).toHaveText('Mine');
-    await expect(page.getByRole('link', { name: /^Open / })).toHaveCount(1);
+    await expect(page.getByRole('link').and(page.getByTitle(/^Open /))).toHaveCount(1);
     await page.getByRole('link', { name: en.skipTerminal }).press('Enter');
     await expect(added.screen).toBeFocused();
     await added.enter();

@@ -60,8 +60,8 @@ test('a lesson and a lab without one, stored by 7d91016, open with their files a
   expect(await manager.output(kept)).toBe('kept 42\nkept\nshop_redis\nshop_web');
 
   await page.goto('/en/lab/');
-  await page.getByRole('link', { name: /^Open/ }).click();
-  await expect(page.getByRole('link', { name: /^Open/ })).toHaveAttribute('aria-current');
+  await page.getByRole('link').and(page.getByTitle(/^Open/)).click();
+  await expect(page.getByRole('link').and(page.getByTitle(/^Open/))).toHaveAttribute('aria-current');
   await manager.enter();
   expect(await manager.output(`${kept}; docker node ls -q | wc -l`)).toBe('kept 42\nkept\n5');
 });

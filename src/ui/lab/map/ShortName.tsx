@@ -4,18 +4,18 @@ import { nameParts } from './model/names.ts';
 interface Props {
   name: string;
   prefix?: string | undefined;
-  /** It names a control. Browsers would put spaces between its parts. */
-  isLabel?: boolean;
+  /** What it adds to the name of its control. Browsers would put spaces between its parts. */
+  label?: string;
 }
 
 /** A name in a monospace font. Where it doesn't fit, it loses its prefix, and after that `…` replaces the end of its stem. */
-export function ShortName({ name, prefix = '', isLabel }: Props): JSX.Element {
+export function ShortName({ name, prefix = '', label }: Props): JSX.Element {
   const { stem, number } = nameParts(name, prefix);
   return (
     <span
       class="short-name"
       title={name}
-      {...(isLabel && { role: 'img', 'aria-label': name })}
+      {...(label !== undefined && { role: 'img', 'aria-label': label })}
       style={{ '--all': name.length, '--prefix': prefix.length }}
     >
       {prefix && <span class="prefix">{prefix}</span>}

@@ -27,16 +27,9 @@ export function Overview({ services, states, palette, w, chosen, onChoose }: Pro
       <ul class="services">
         {services.map(({ id, name, have, want, failing }) => (
           <li key={id}>
-            <button
-              type="button"
-              aria-label={[`${name} ${have}/${want}`, ...(failing > 0 ? [fill(w.failing, { n: failing })] : [])].join(
-                ', ',
-              )}
-              aria-pressed={id === chosen}
-              onClick={() => onChoose(id === chosen ? undefined : id)}
-            >
+            <button type="button" aria-pressed={id === chosen} onClick={() => onChoose(id === chosen ? undefined : id)}>
               <Hex colour={palette.of(id)} />
-              <ShortName name={name} prefix={prefixes.get(name)} />
+              <ShortName name={name} prefix={prefixes.get(name)} label={name} />
               {failing > 0 && <Status glyph="failed" word={fill(w.failing, { n: failing })} />}
               <b class={have < want ? 'lacking' : undefined}>
                 {have}/{want}

@@ -54,7 +54,6 @@ export function Tile(props: Props): JSX.Element {
       <button
         type="button"
         class="name"
-        aria-label={[fill(label, { host: name, n: tasks.length }), ...words].filter(Boolean).join(', ')}
         data-problem={troubled || undefined}
         {...choose(name)}
         {...pointerFor(pointed, { kind: 'node', key: name })}
@@ -64,7 +63,11 @@ export function Tile(props: Props): JSX.Element {
           onOpen();
         }}
       >
-        <ShortName name={name} prefix={row.prefix} />
+        <ShortName
+          name={name}
+          prefix={row.prefix}
+          label={[fill(label, { host: name, n: tasks.length }), ...words].filter(Boolean).join(', ')}
+        />
         <span class="role">{manager && <Glyph name={manager.glyph} />}</span>
       </button>
       <span class="tasks">
