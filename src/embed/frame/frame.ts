@@ -148,6 +148,8 @@ class Frame {
   open(): void {
     // These frames have a script of their own in place of the poster.
     const other = ['missing', 'preview', 'dock'].find((name) => this.#query.has(name));
+    // Until the explanation arrives, the default lab would look like the one that was asked for.
+    if (other === 'missing') find('#poster')!.replaceChildren();
     if (other) return void load(`${other}.js`);
     this.#badIncident = swarmboxIncidentPoster?.(locale);
     if (this.#badIncident !== undefined) return this.#tell({ type: 'error', message: this.#badIncident });

@@ -1,5 +1,5 @@
 import { gzipSync } from 'node:zlib';
-import { expect, type Page } from '@playwright/test';
+import { expect, type Page, type Route } from '@playwright/test';
 import { common } from '../../../src/ui/words/en/index.ts';
 import { experimentWords } from '../../../src/ui/words/sections/experiment.ts';
 import { playerWords } from '../../../src/ui/words/sections/player.ts';
@@ -63,10 +63,13 @@ test('on another site, a figure fits its content, and costs a tenth of a lab', a
 });
 
 test('an experiment without its lesson is told which attributes it needs', async ({ page, host, baseURL }) => {
+  const requested = new Promise<Route>((resolve) => void page.route(/\/missing\.js/, resolve));
   await host(element(baseURL, '', 'experiment="which-node"'));
-  await expect(page.frameLocator('iframe').getByRole('heading')).toContainText(
-    'Check the attributes lesson and experiment',
-  );
+  const [explanation, frame] = [await requested, page.frameLocator('iframe')];
+  // On a slow network, no other lab stands in for it meanwhile.
+  await expect(frame.locator('#poster')).toBeEmpty();
+  await explanation.continue();
+  await expect(frame.getByRole('heading')).toContainText('Check the attributes lesson and experiment');
 });
 
 test('“How Swarm works” plays each figure when it’s reached, unless motion is unwelcome', async ({ page }) => {
