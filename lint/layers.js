@@ -1,7 +1,7 @@
 import path from 'node:path';
 
 /** Every layer above the emulator may use these. */
-const helpers = ['shell', 'validation', 'i18n', 'text'];
+const helpers = ['shell', 'validation', 'i18n', 'text', 'threads'];
 const core = ['course', 'client', 'why', 'lessons', 'lab', 'sharing', 'twin', 'convert', 'blocks', ...helpers];
 
 /**
@@ -40,6 +40,7 @@ export const layers = {
   shell: { may: ['text'] },
   validation: { may: ['i18n', 'text'], packages: ['zod/mini', 'jsonc-parser'] },
   i18n: { may: [] },
+  threads: { may: [] },
   text: { may: [], packages: ['@exodus/bytes'] },
   lab: {
     may: ['validation', ...emulator('internet images docker engine programs bash swarm text host api net sim')],

@@ -5,7 +5,7 @@ import { tryFixes, withFixes } from './fixes/index.ts';
 import { excerptsOf } from './hiding/stack-file.ts';
 import { RehearsalSetup } from './setup.ts';
 import { runTrials, scriptsOf } from './trials/run.ts';
-import type { Threads } from './trials/runner.ts';
+import type { TrialThreads } from './trials/runner.ts';
 import type { Finding, NotUp, Rehearsal, RehearsalInput } from './types.ts';
 import { unknownsOf } from './unknowns.ts';
 import { verdictOf } from './verdict.ts';
@@ -32,7 +32,7 @@ function withExcerpts({ input, showValues }: RehearsalSetup, findings: readonly 
  */
 export async function runRehearsal(
   input: RehearsalInput,
-  threads?: Threads,
+  threads?: TrialThreads,
 ): Promise<(showValues: boolean) => Rehearsal> {
   const first = new RehearsalSetup(input);
   const tried = await runTrials(first, await deploy(first), { threads });
@@ -67,5 +67,5 @@ export async function runRehearsal(
   };
 }
 
-export const rehearse = async (input: RehearsalInput, threads?: Threads): Promise<Rehearsal> =>
+export const rehearse = async (input: RehearsalInput, threads?: TrialThreads): Promise<Rehearsal> =>
   (await runRehearsal(input, threads))(input.showValues ?? false);

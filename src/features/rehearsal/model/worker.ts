@@ -1,13 +1,14 @@
 import { compare, type Comparison } from '../../../convert/compare/index.ts';
 import type { EngineChoice } from '../../../lab/index.ts';
+import { webThread, workerCount } from '../../../threads/browser.ts';
 import { TwinError, type TwinFault } from '../../../twin/index.ts';
 import { LimitError } from './limits.ts';
 import { convertProject, type ConvertAnswer, type ConvertTask } from './project/convert-project.ts';
 import { besideIn, type GivenFiles, type ReadBlob } from './project/given-files.ts';
 import { runRehearsal } from './rehearse.ts';
 import { besideOf } from './supply/index.ts';
+import type { TrialThreads } from './trials/runner.ts';
 import { runTrial, type Trial } from './trials/trial.ts';
-import { webThreads } from './trials/web-threads.ts';
 import type { Progress, Rehearsal, RehearsalInput, ServiceChange, StackFile, Text } from './types.ts';
 
 /* A worker that converts or compares a project, or rehearses stack files, for pages. It gets one task and ends with its answer.
@@ -71,7 +72,8 @@ addEventListener('message', ({ data }: MessageEvent<AnyTask | { readonly run: Tr
     ...(before && { before: { files: before, beside: besideOf(beforeBeside) } }),
   };
   const onChanges = (changes: readonly ServiceChange[]): void => answer({ changes });
-  runRehearsal({ ...input, ...stacks, showValues: true, onChanges, onProgress: answer }, webThreads(location.href))
+  const threads: TrialThreads = { count: workerCount(), start: () => webThread(location.href) };
+  runRehearsal({ ...input, ...stacks, showValues: true, onChanges, onProgress: answer }, threads)
     .then((reportOf) => answer({ rehearsal: reportOf(true), hidden: reportOf(false) }))
     .catch((error: unknown) => {
       if (error instanceof TwinError) answer({ fault: error.fault });

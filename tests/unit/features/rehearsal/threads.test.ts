@@ -7,11 +7,11 @@ import {
   runTrial,
   type Progress,
   type RehearsalInput,
-  type Threads,
+  type TrialThreads,
 } from '../../../../src/features/rehearsal/model/index.ts';
 import { RehearsalSetup } from '../../../../src/features/rehearsal/model/setup.ts';
 import { trialsOf } from '../../../../src/features/rehearsal/model/trials/plan.ts';
-import { TrialRunner } from '../../../../src/features/rehearsal/model/trials/runner.ts';
+import { runAll } from '../../../../src/features/rehearsal/model/trials/runner.ts';
 import { oneHost, stackOf } from './stacks.ts';
 
 const input: RehearsalInput = {
@@ -34,7 +34,7 @@ describe('the trials of a rehearsal', () => {
         onChanges: (changes) => events.push(`${changes[0]?.service} ${changes[0]?.change}`),
         onProgress: (progress) => events.push(progress),
       },
-      { cores: 8, start },
+      { count: 8, start },
     );
     expect(events).toEqual([
       'web made',
@@ -49,7 +49,7 @@ describe('the trials of a rehearsal', () => {
   it('give the same results in threads, even if one of these fails', async () => {
     const ranInThread: string[] = [];
     let started = 0;
-    const start: Threads['start'] = () => {
+    const start: TrialThreads['start'] = () => {
       if (started++ > 0) return { run: () => Promise.reject(new Error('out of memory')), stop: () => undefined };
       const thread = trialThreads.start();
       return {
@@ -65,10 +65,8 @@ describe('the trials of a rehearsal', () => {
     const trials = trialsOf(deployment.start!, [{ name: 'swarm-manager', leader: true, runs: 1 }]).filter(({ name }) =>
       /^(exits|node)/.test(name),
     );
-    const runner = new TrialRunner(trials, () => undefined);
-    // Claiming 30 tasks is enough to get threads.
-    runner.share({ cores: 2, start }, 30);
-    expect(await runner.finish()).toEqual(await Promise.all(trials.map(runTrial)));
-    expect(ranInThread).toEqual(['exits', 'node swarm-manager']);
+    const results = await runAll(trials, () => undefined, { count: 2, start });
+    expect(results).toEqual(await Promise.all(trials.map(runTrial)));
+    expect(ranInThread).toEqual(['exits']);
   });
 });

@@ -7,14 +7,14 @@ import type { TrialName } from '../types.ts';
 import { nodesOf } from './losses.ts';
 import { numbered, scriptUpTo, trialsOf } from './plan.ts';
 import { releasedIn } from './released.ts';
-import { TrialRunner, type Threads } from './runner.ts';
+import { isWorthThreads, runAll, type TrialThreads } from './runner.ts';
 import type { TrialResult } from './trial.ts';
 
 /** A deployment whose facts include those of the trials. */
 export type Tried = Deployment & { readonly results: readonly TrialResult[] };
 
 interface Options {
-  readonly threads?: Threads | undefined;
+  readonly threads?: TrialThreads | undefined;
   /** Limits the run to these trials. `release` is the next release. */
   readonly only?: readonly TrialName[];
   /** The services of an earlier run's next release, to repeat it. */
@@ -35,8 +35,9 @@ export async function runTrials(
   const released = updated ?? releasedIn(setup, deployment);
   const announce = (trial: TrialName, done = 0): void =>
     input.onProgress?.({ trial, done: done + (facts.release ? 1 : 0), total: trials.length + 1 });
-  const runner = new TrialRunner(trials, announce);
-  if (threads) runner.share(threads, Object.keys(settled.swarm?.tasks ?? {}).length);
+  const tasks = Object.keys(settled.swarm?.tasks ?? {}).length;
+  // Threads begin during the release, which needs the deployment's own lab.
+  const inThreads = threads && isWorthThreads(threads, tasks) ? runAll(trials, announce, threads) : undefined;
   if (released.length > 0 && (only?.includes('release') ?? true)) {
     announce('release');
     facts = { ...facts, release: await nextRelease(stackLab, start.ports, released) };
@@ -44,7 +45,7 @@ export async function runTrials(
   }
   const isRouted = Object.values(deployment.content.services ?? {}).some(({ deploy }) => hasRoute(deploy?.labels));
   if (facts.release && isRouted) facts = { ...facts, release: { ...facts.release, skipsRoutes: true } };
-  const results = await runner.finish();
+  const results = await (inThreads ?? runAll(trials, announce));
   const [broken, losses] = [results.flatMap((each) => each.broken), results.flatMap((each) => each.losses)];
   return { ...deployment, facts: { ...facts, broken, losses }, observed, results };
 }
