@@ -1,7 +1,9 @@
 import { batch, signal } from '@preact/signals-core';
+import { endsTest } from '../lab/drill/requests.ts';
 import type { ScriptLine, View } from '../lab/index.ts';
 import type { Polling } from '../lessons/checks/predicate.ts';
 import { rightAnswer } from '../lessons/model/answers.ts';
+import { drillOf } from '../lessons/model/drills.ts';
 import { stepFor } from '../lessons/model/revisions.ts';
 import type { Question } from '../lessons/model/question.ts';
 import type { Lesson, Step } from '../lessons/model/schema.ts';
@@ -10,6 +12,7 @@ import { later, settledView } from '../lessons/run/settled-view.ts';
 import { createTracker, type Standing, type Tracker } from '../lessons/run/tracker.ts';
 import { begin, walkthroughTo, type Walkthrough } from '../lessons/run/walkthrough.ts';
 import type { LabController } from './controller.ts';
+import { DrillRunner } from './drills/drill-runner.ts';
 import { LessonProgress } from './lesson-progress.ts';
 import type { Moment } from './moments.ts';
 import type { Timeline } from './timeline.ts';
@@ -56,6 +59,7 @@ const clockDelay = 1_000_000;
  */
 export class LessonRunner {
   readonly progress: LessonProgress;
+  readonly drills: DrillRunner;
   /** The number of steps that a teacher has opened; undefined if all are open. */
   readonly openSteps = signal<number | undefined>(undefined);
   /** Set when the learner's cluster was replaced to reach a step. It is then the newest of the earlier labs. */
@@ -80,6 +84,7 @@ export class LessonRunner {
     this.#lesson = signal(lesson);
     this.progress = new LessonProgress(lesson, store);
     this.#lab = lab;
+    this.drills = new DrillRunner(lab);
     this.#shownStep = signal(first.id);
     this.#origin = first.from;
     lab.eachRun((run) => this.#follow(run));
@@ -242,7 +247,7 @@ export class LessonRunner {
         this.progress.current.at !== this.shownStep
       )
         this.progress.recordPlace(this.shownStep);
-      if (input.type === 'drill.request' || (input.type === 'mark' && input.name === ignoreMark)) this.#publish();
+      if (endsTest(input) || (input.type === 'mark' && input.name === ignoreMark)) this.#publish();
     });
     run.on('view', (view) => {
       this.#attempt?.tracker.update(view);
@@ -318,12 +323,21 @@ export class LessonRunner {
   /** Asks the lab for the files and outputs that the step's checks and captions need. */
   #probe(): void {
     if (!this.#lab.isReady) return;
-    for (const request of this.#pollings().flatMap((polling) => polling.due()))
-      this.#lab.run?.probe(request, () => {
-        const view = this.#lab.run?.view;
-        if (view) this.#attempt?.captions.update(view);
-        this.#publish();
-      });
+    const onResults = (): void => {
+      const view = this.#lab.run?.view;
+      if (view) this.#attempt?.captions.update(view);
+      this.#publish();
+    };
+    const drillsAtOnce = this.drills.atOnce(this.#attempt?.step.checks.filter(drillOf).length ?? 0);
+    for (const request of this.#pollings().flatMap((polling) => polling.due(drillsAtOnce))) {
+      const [probe] = request.probes;
+      if (probe?.type !== 'drill') this.#lab.run?.probe(request, onResults);
+      else
+        this.drills.run(probe.drill, (result) => {
+          request.resolve(result && [result]);
+          if (result) onResults();
+        });
+    }
   }
 
   #pollings(): Polling[] {

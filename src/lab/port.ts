@@ -323,6 +323,8 @@ export type ToLab =
   | { type: 'folder.get'; host: string; path: string }
   /** Carries out probes, now or at an earlier moment; answered by `probe.done`. */
   | { type: 'probe'; id: number; probes: readonly Probe[]; at?: ProbeMoment }
+  /** Carries out one drill of another worker's lab; answered by `drill.done`. It needs no lab. */
+  | { type: 'drill.run'; script: Script; drill: Drill }
   /** Asks why something is as it is now, or was `at` a moment; answered by `explain.done`. It has no effect on the lab. */
   | { type: 'explain'; id: number; question: WhyQuestion; at?: ScriptMoment }
   /** Tests an answer of this lab by replaying it; answered by `experiment.done`. A later one cancels it. */
@@ -388,6 +390,8 @@ export type FromLab =
   | { type: 'folder'; host: string; path: string; names: readonly string[] | undefined }
   /** One result for each probe. Undefined: they could not be carried out. */
   | { type: 'probe.done'; id: number; results: readonly ProbeResult[] | undefined }
+  /** Undefined: it could not be carried out. */
+  | { type: 'drill.done'; result: ProbeResult | undefined }
   /** Undefined: the explanation could not be worked out. */
   | { type: 'explain.done'; id: number; chain: Chain | undefined }
   | { type: 'experiment.done'; id: number; experiments: readonly Counterfactual[] | undefined }

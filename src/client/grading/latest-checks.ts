@@ -1,4 +1,5 @@
 import { second } from '../../emulator/sim/index.ts';
+import { latestRequest } from '../../lab/drill/requests.ts';
 import type { LabPort, ScriptLine } from '../../lab/index.ts';
 import { mayChangeResults } from '../../lab/script/effective-input.ts';
 import { hasDrills } from '../../lessons/model/drills.ts';
@@ -25,7 +26,7 @@ const isGoal = ({ input }: ScriptLine): boolean => markedStep(input, 'goal') !==
 
 /** The index of the line at which the results of the learner's latest test stop applying; undefined without a test. */
 function endOfTest(lines: readonly ScriptLine[]): number | undefined {
-  const request = lines.findLastIndex(({ input }) => input.type === 'drill.request');
+  const request = latestRequest(lines);
   if (request < 0) return undefined;
   const after = (matches: (line: ScriptLine) => boolean): number => {
     const index = lines.findIndex((line, i) => i > request && matches(line));

@@ -111,7 +111,9 @@ export class Autosave {
     const latest = this.#latest?.lab;
     const hasNewLines = latest?.lines.length !== lab.lines.length || latest.lines.at(-1) !== lab.lines.at(-1);
     // A tab in the background adds no earlier lab only because its clock has advanced.
-    const hasChanged = latest?.now !== lab.now || latest.picture?.host !== lab.picture?.host;
+    const hasChanged =
+      latest?.now !== lab.now ||
+      (['host', 'test'] as const).some((key) => latest.picture?.[key] !== lab.picture?.[key]);
     // Of two devices' labs the newer one is opened, and one that was only looked at mustn't become that.
     const isIdle = latest !== undefined && this.#lastStamp > 0 && lastWorkIn(latest) === lastWorkIn(lab);
     if (hasNewLines || (hasChanged && !this.isOpenElsewhere.peek())) this.#saveVersion(lab, isIdle ? 0 : Date.now());

@@ -1,9 +1,10 @@
 import type { Script, View } from '../../lab/index.ts';
+import type { StoredTest } from '../drills/stored-test.ts';
 import type { Micros } from '../phase.ts';
 
 /* What is stored of a lab, and under which keys. */
 
-/** What the page showed of a lab. It is displayed while the lab is replayed, and nothing is computed from it. */
+/** What the page showed of a lab. It spares the learner a wait, and can always be worked out from the script again. */
 export interface Snapshot {
   /** The last rows of each host's terminal. */
   readonly terminals: ReadonlyMap<string, string>;
@@ -11,7 +12,8 @@ export interface Snapshot {
   readonly host: string;
   /** Absent for the largest swarms. */
   readonly view: View | undefined;
-  /** The build of the site that drew the view. */
+  readonly test?: StoredTest | undefined;
+  /** The build of the site that made the view and the test. No other build uses them. */
   readonly build: string;
 }
 

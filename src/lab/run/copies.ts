@@ -1,8 +1,8 @@
 import type { Micros } from '../../emulator/sim/index.ts';
-import type { Lab } from '../lab.ts';
+import type { Lab, Replayable } from '../lab.ts';
 
 /** A lab cannot be copied, so this is a second one that will replay the first lines of its script. */
-export function copyOf(lab: Lab, lines: number | undefined): Lab {
+export function copyOf(lab: Replayable, lines: number | undefined): Lab {
   const copy = lab.blankCopy();
   copy.replay(lab.script().lines.slice(0, lines));
   return copy;

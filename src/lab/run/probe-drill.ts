@@ -1,19 +1,17 @@
 import { designOf, specsOf } from '../drill/design.ts';
+import { latestRequest } from '../drill/requests.ts';
 import { hasBrokenDown, isWorse, turnsOf } from '../drill/turns.ts';
 import { drillBudget } from '../drill/types.ts';
-import type { Lab } from '../lab.ts';
-import type { Drill, ProbeMoment, ProbeResult, ScriptLine } from '../port.ts';
+import type { Lab, Replayable } from '../lab.ts';
+import type { Drill, ProbeMoment, ProbeResult } from '../port.ts';
 import { advance, copyOf } from './copies.ts';
-
-export const latestRequest = (lines: readonly ScriptLine[]): number =>
-  lines.findLastIndex(({ input }) => input.type === 'drill.request');
 
 /**
  * Carries out a drill from the latest request for one. It gets a copy of the lab, since it may leave the cluster in
  * ruins. So does each of its turns, and the result is that of the worst.
  */
 export function* probeDrill(
-  lab: Lab,
+  lab: Replayable,
   drill: Drill,
   at: ProbeMoment | undefined,
   shouldPause: () => boolean,

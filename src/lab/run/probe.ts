@@ -1,11 +1,12 @@
 import { run, second, type Micros } from '../../emulator/sim/index.ts';
+import { endsTest } from '../drill/requests.ts';
 import { mayChangeResults } from '../script/effective-input.ts';
 import { hostsFailingOn } from '../traffic/try-port.ts';
 import { rethrow } from '../traffic/site-client.ts';
 import type { Lab } from '../lab.ts';
 import type { Probe, ProbeMoment, ProbeResult, Trial } from '../port.ts';
 import { advance, copyOf } from './copies.ts';
-import { latestRequest, probeDrill } from './probe-drill.ts';
+import { probeDrill } from './probe-drill.ts';
 
 /* Reads files, runs commands and sends requests for checks, without any effect on the lab or its script. */
 
@@ -56,7 +57,7 @@ export function* runProbes(
   const start = trial ? startOf(trial, lab) : { lines: at?.lines, now: Math.min(at?.now ?? Infinity, lab.now) };
   const isObsolete = (): boolean => trial !== undefined && startOf(trial, lab).lines !== start.lines;
   const { lineCount } = lab;
-  const isLatest = (): boolean => latestRequest(lab.script().lines) < lineCount;
+  const isLatest = (): boolean => lab.script().lines.findLastIndex(({ input }) => endsTest(input)) < lineCount;
   let probed = lab;
   const advanceProbed = (until: Micros, isDone = () => false) =>
     advance(probed, until, isDone, shouldPause, () => !isObsolete());

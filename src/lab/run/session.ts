@@ -154,6 +154,11 @@ export class LabSession {
         });
         return;
       }
+      case 'drill.run':
+        void this.#watched
+          .drill(message.script, message.drill)
+          .then((result) => this.#send({ type: 'drill.done', result }));
+        return;
       case 'explain':
       case 'experiment': {
         const lab = message.at ? this.#watched.labAt(message.at) : this.#run?.lab;

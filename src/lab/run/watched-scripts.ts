@@ -1,12 +1,12 @@
 import type { Micros } from '../../emulator/sim/index.ts';
 import type { Recorder } from '../cluster.ts';
 import { Lab, type LabOptions, type Replayable } from '../lab.ts';
-import type { LabHeader, ScriptMoment } from '../port.ts';
+import type { Drill, LabHeader, ProbeResult, Script, ScriptMoment } from '../port.ts';
 import type { DrillRecorder } from '../recording/drill.ts';
 import type { RecordingPart } from '../recording/types.ts';
 import { inSlices } from './pace.ts';
 
-/** Works on scripts that a page plays without running them. Nothing is loaded or replayed until it asks. */
+/** Works on scripts that a page plays or tests without running them. Nothing is loaded or replayed until it asks. */
 export class WatchedScripts {
   readonly #options: LabOptions;
   /** The unfinished recordings. One only advances while its next part is wanted. */
@@ -30,6 +30,16 @@ export class WatchedScripts {
     );
     if (!part || part.isLast) recorders.delete(id);
     return part;
+  }
+
+  /** Carries out a drill from the script's latest request for one. Resolves to undefined if that fails. */
+  drill(script: Script, drill: Drill): Promise<ProbeResult | undefined> {
+    const lab = this.labAt({ script, until: Infinity });
+    const always = (): boolean => true;
+    return inSlices(
+      async (shouldPause) => (await import('./probe-drill.ts')).probeDrill(lab, drill, undefined, shouldPause, always),
+      always,
+    );
   }
 
   /** What Why? needs of a moment. A later moment of the same script is the same object, so its copy only has to catch up. */

@@ -26,7 +26,7 @@ const { header, needsAllCode } = (scope.name.startsWith('{') ? JSON.parse(scope.
 const early: ToLab[] = [];
 let receive = (message: ToLab): void => void early.push(message);
 scope.onmessage = ({ data }) => {
-  const replays = data.type === 'replay' || data.type === 'recording.get';
+  const replays = data.type === 'replay' || data.type === 'recording.get' || data.type === 'drill.run';
   if (replays || (data.type === 'input' && data.input.type === 'exec')) fetchAllAtOnce();
   receive(data);
 };

@@ -101,7 +101,7 @@ export interface Polling {
   /** Call this for each input of the lab, and without one when the command of an `exec` has ended. */
   noteInput(input?: Input): void;
   /** Call this after each change or input. Every request must be resolved, or its probes never become due again. */
-  due(): ProbeRequest[];
+  due(drillsAtOnce?: number): ProbeRequest[];
 }
 
 /** A predicate and all those that it is made of. */

@@ -35,7 +35,7 @@ import { partMissing } from '../offline/protocol.ts';
 import { OwnFiles } from '../project/own-files.ts';
 import type { TestedFiles } from '../project/tested-files.ts';
 import { SafeStore } from '../storage/safe-store.ts';
-import { takeSnapshot } from './snapshot.ts';
+import { restoreTests, takeSnapshot } from './snapshot.ts';
 import { Transcript } from './terminal/transcript.ts';
 import { LastCommands } from './why/last-commands.ts';
 import { WhyState, type WhyAccess } from './why/why-state.ts';
@@ -172,7 +172,9 @@ export class LabPage {
     this.stage = stageOf(this);
     lab.eachRun((run) => this.layout.watchMap(run));
     whenCodeIsMissing(lab, () => globalThis.dispatchEvent?.(new Event(partMissing)));
-    if (this.lesson) sendMissingVisitors(lab, this.lesson);
+    if (!this.lesson) return;
+    sendMissingVisitors(lab, this.lesson);
+    restoreTests(lab, this.lesson.drills);
   }
 
   /** An embedding page can change it, which redraws the components that have read it. */
@@ -218,7 +220,8 @@ export class LabPage {
       isFirstVisit,
       accepts: (saved) => this.lesson?.accepts(saved) ?? true,
       setUp: (view) => this.#setUp(view),
-      snapshot: () => takeSnapshot(this.terminals, this.lab.run?.view && this.asShown(this.lab.run.view)),
+      snapshot: () =>
+        takeSnapshot(this.terminals, this.lab.run?.view && this.asShown(this.lab.run.view), this.lesson?.drills),
     });
   }
 

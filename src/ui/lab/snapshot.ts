@@ -1,3 +1,5 @@
+import type { LabController } from '../../client/controller.ts';
+import type { DrillRunner } from '../../client/drills/drill-runner.ts';
 import type { Snapshot } from '../../client/storage/saved-lab.ts';
 import type { Terminals } from '../../client/terminals.ts';
 import type { View } from '../../lab/index.ts';
@@ -10,12 +12,25 @@ export const build = import.meta.url;
 const limits = { rows: 100, tasks: 2000 };
 
 /** What the page shows of its lab. A learner who comes back sees this until the replay is done. */
-export function takeSnapshot(terminals: Terminals<Screen>, view: View | undefined): Snapshot {
+export function takeSnapshot(terminals: Terminals<Screen>, view: View | undefined, drills?: DrillRunner): Snapshot {
   const rows = terminals.opened.flatMap((host) => {
     const screen = terminals.screenOf(host);
     return screen ? [[host, screen.lastRows(limits.rows)] as const] : [];
   });
-  return { terminals: new Map(rows), host: terminals.active, view: view && isSmall(view) ? view : undefined, build };
+  return {
+    terminals: new Map(rows),
+    host: terminals.active,
+    view: view && isSmall(view) ? view : undefined,
+    test: drills?.stored,
+    build,
+  };
+}
+
+/** Brings back the results of a lab's latest test whenever that lab is reopened. */
+export function restoreTests(lab: LabController, drills: DrillRunner): void {
+  lab.eachRun(({ recording }) => {
+    if (recording?.picture?.build === build) drills.stored = recording.picture.test;
+  });
 }
 
 const isSmall = ({ swarm, containers }: View): boolean =>

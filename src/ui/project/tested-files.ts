@@ -4,6 +4,7 @@ import type { LessonRunner } from '../../client/lesson-runner.ts';
 import { markedStep } from '../../client/script.ts';
 import type { Timeline } from '../../client/timeline.ts';
 import type { ScriptLine } from '../../lab/index.ts';
+import { latestRequest } from '../../lab/drill/requests.ts';
 import { mayChangeResults } from '../../lab/script/effective-input.ts';
 import { effectOf } from '../../shell/command-effect.ts';
 import { invocationsIn } from '../../shell/invocations.ts';
@@ -60,7 +61,7 @@ export class TestedFiles {
 
   /** A project without a test is judged by its goal. */
   #testedAt(lines: readonly ScriptLine[], lastStep: string): number {
-    const requested = lines.findLastIndex(({ input }) => input.type === 'drill.request');
+    const requested = latestRequest(lines);
     return requested >= 0 ? requested : lines.findLastIndex(({ input }) => markedStep(input, 'goal') === lastStep);
   }
 

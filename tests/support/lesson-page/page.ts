@@ -13,7 +13,7 @@ import type { FromLab, LabPort, View } from '../../../src/lab/index.ts';
 import type { Lesson } from '../../../src/lessons/index.ts';
 import { headerFor } from '../../../src/lessons/model/starts.ts';
 import type { Screen } from '../../../src/ui/lab/terminal/screen/screen.ts';
-import { takeSnapshot } from '../../../src/ui/lab/snapshot.ts';
+import { restoreTests, takeSnapshot } from '../../../src/ui/lab/snapshot.ts';
 import { textScreen } from './screen.ts';
 
 /* A lesson's page without a browser: the objects of src/client, with storage in memory and the emulator in a thread. */
@@ -85,10 +85,11 @@ export class Page {
     effect(() => {
       for (const host of terminals.opened) if (!terminals.screenOf(host)) terminals.attach(host, textScreen());
     });
+    restoreTests(lab, runner.drills);
     void lab.open({
       accepts: (saved) => runner.accepts(saved),
       setUp: (view) => runner.setUp(view),
-      snapshot: () => takeSnapshot(terminals, lab.run?.view),
+      snapshot: () => takeSnapshot(terminals, lab.run?.view, runner.drills),
     });
     onTestFinished(() => lab.close());
   }

@@ -1,3 +1,4 @@
+import { endsTest } from '../../../lab/drill/requests.ts';
 import { mayChangeResults } from '../../../lab/script/effective-input.ts';
 import type { Input, Probe, ProbeResult, View } from '../../../lab/index.ts';
 import { second } from '../../../lab/time.ts';
@@ -66,7 +67,7 @@ class Batch {
 /**
  * Files are read after each input and once a second. Commands cost a replay of the lab, so they run only while the step's other
  * checks hold: a second after each input, and then at growing intervals until they pass. Drills run when the learner
- * asks for them, one after another so that each result shows as it comes, and those stay until the next time.
+ * asks for them. Each is a request of its own, so that its result shows as it comes, and those stay until the next time.
  */
 class StepPolling implements Polling {
   readonly #checks: readonly Predicate[];
@@ -111,13 +112,14 @@ class StepPolling implements Polling {
     return results?.[batch!.probes.indexOf(probe)];
   }
 
-  /** If a drill has failed before its customers came, one that begins in the same way would too. */
+  /**
+   * If a drill has failed before its customers came, one that begins in the same way would too. They all get the first
+   * one's result, however many have run beside it.
+   */
   #resultsOf(batch: Batch): readonly ProbeResult[] | undefined {
-    if (batch.results || batch.opening === undefined) return batch.results;
-    return this.#drills.find(({ opening, results }) => {
-      const { failed, openedAt } = results?.[0]?.drill ?? {};
-      return opening === batch.opening && failed && openedAt === undefined;
-    })?.results;
+    const first = batch.opening === undefined ? batch : this.#drills.find(({ opening }) => opening === batch.opening)!;
+    const { failed, openedAt } = first.results?.[0]?.drill ?? {};
+    return failed && openedAt === undefined ? first.results : batch.results;
   }
 
   update(view: View, verdicts: readonly Judgement[]): void {
@@ -142,8 +144,8 @@ class StepPolling implements Polling {
   }
 
   noteInput(input?: Input): void {
-    if (input?.type === 'drill.request') {
-      this.#isDrillRequested = true;
+    if (input && endsTest(input)) {
+      this.#isDrillRequested = input.type === 'drill.request';
       for (const drill of this.#drills) drill.invalidate();
       return this.#onResults();
     }
@@ -155,14 +157,16 @@ class StepPolling implements Polling {
     this.#notBefore = this.#quietSince + second;
   }
 
-  due(): ProbeRequest[] {
+  due(drillsAtOnce = 1): ProbeRequest[] {
     const { now } = this.#view.clock;
     const files = now >= (this.#files.startedAt ?? -Infinity) + second ? this.#files.start(now, this.#onResults) : [];
     const commands = this.#areCommandsDue(now) ? this.#commands.start(now, this.#onResults) : [];
     if (commands.length > 0) this.#probedView = this.#view;
-    const drill = this.#isDrillRequested ? this.#drills.find((each) => !this.#resultsOf(each)) : undefined;
-    const isDrillDue = drill && now >= (drill.startedAt ?? -Infinity) + second;
-    return [...files, ...commands, ...(isDrillDue ? drill.start(now, this.#onResults) : [])];
+    const drills = (this.#isDrillRequested ? this.#drills : [])
+      .filter((drill) => !this.#resultsOf(drill))
+      .slice(0, drillsAtOnce)
+      .filter(({ startedAt = -Infinity }) => now >= startedAt + second);
+    return [...files, ...commands, ...drills.flatMap((drill) => drill.start(now, this.#onResults))];
   }
 
   #areCommandsDue(now: number): boolean {
