@@ -25,7 +25,10 @@ const saveDelay = 500;
  * getters read signals, so a component that uses them is redrawn when they change.
  */
 export class LabController {
-  readonly time = new TimeControl(() => this.#sendRate());
+  readonly time = new TimeControl(
+    () => this.#sendRate(),
+    () => this.#sendRest(),
+  );
   readonly queue = new InputQueue();
   readonly autosave: Autosave;
   readonly watchdog: RunSupervisor['watchdog'];
@@ -39,7 +42,8 @@ export class LabController {
   readonly #runs: RunSupervisor;
   readonly #header: Signal<LabHeader>;
   readonly #phase = signal<Phase>({ is: 'opening' });
-  readonly #isStopped = computed(() => this.clock.value?.rate === 0);
+  readonly #isStopped = computed(() => this.clock.value?.rate === 0 && !this.clock.value.isResting);
+  readonly #isResting = computed(() => this.clock.value?.isResting === true);
   /** Counts changes of the script, at most one per `saveDelay`. */
   readonly #revision = signal(0);
   #plan: LabPlan = {};
@@ -100,9 +104,14 @@ export class LabController {
     return this.phase.is === 'replaying';
   }
 
-  /** Whether the lab's clock stands still, for whatever reason. */
+  /** Whether the lab's clock stands still, for any reason but a rest. */
   get isStopped(): boolean {
     return this.#isStopped.value;
+  }
+
+  /** Whether the clock waits for the next input, because nothing is happening. */
+  get isResting(): boolean {
+    return this.#isResting.value;
   }
 
   /** Starts another emulator, in the way in which this lab starts its own. */
@@ -338,6 +347,7 @@ export class LabController {
     this.#dispatch(event);
     if (this.phase === before) return;
     this.#saveSoon();
+    if (this.time.mayRest) this.#sendRest();
     this.run?.emit('ready');
   }
 
@@ -381,6 +391,10 @@ export class LabController {
 
   #saveSoon(): void {
     this.#saveTimer ??= setTimeout(() => void this.save(), saveDelay);
+  }
+
+  #sendRest(): void {
+    this.#runs.post({ type: 'rest', isAllowed: this.time.mayRest });
   }
 
   #sendRate(): void {

@@ -11,7 +11,10 @@ const [quietTime, limit] = [2 * second, 120 * second];
 /** The page does not offer to skip a shorter wait. */
 const longWait = 3 * second;
 
-/** Runs time fast until the cluster has finished its work. */
+const isSleeping = ({ terminals }: View): boolean =>
+  Object.values(terminals).some(({ running }) => running.startsWith('sleep '));
+
+/** Runs time fast until the cluster has finished its work, and any `sleep` in a terminal is over. */
 export class FastForward {
   /** The cluster has been busy for a while, so the learner can only wait. */
   readonly isWorthIt = signal(false);
@@ -38,7 +41,7 @@ export class FastForward {
     let last: { since: Micros; isBusy: boolean; swarm: View['swarm'] } | undefined;
     run.on('view', (view) => {
       if (this.#lab.isReplaying) return;
-      const [{ now }, { swarm }, isBusy] = [view.clock, view, unsettled(view)];
+      const [{ now }, { swarm }, isBusy] = [view.clock, view, unsettled(view) || isSleeping(view)];
       const since = last && last.isBusy === isBusy && (isBusy || last.swarm === swarm) ? last.since : now;
       last = { since, isBusy, swarm };
       this.isWorthIt.value = isBusy && now - since >= longWait;

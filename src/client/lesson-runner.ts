@@ -9,6 +9,7 @@ import type { Question } from '../lessons/model/question.ts';
 import type { Lesson, Step } from '../lessons/model/schema.ts';
 import { CaptionTracker, type CurrentCaption } from '../lessons/run/captions.ts';
 import { later, settledView } from '../lessons/run/settled-view.ts';
+import { timeNeedsOf } from '../lessons/run/time-needs.ts';
 import { createTracker, type Standing, type Tracker } from '../lessons/run/tracker.ts';
 import { begin, walkthroughTo, type Walkthrough } from '../lessons/run/walkthrough.ts';
 import type { LabController } from './controller.ts';
@@ -44,6 +45,7 @@ interface Attempt {
   readonly step: Step;
   readonly tracker: Tracker;
   readonly captions: CaptionTracker;
+  readonly needsTime: ReturnType<typeof timeNeedsOf>;
   /** Whether the step has been solved in this run. */
   isSolved: boolean;
   /** Whether one of its checks has ever failed. */
@@ -273,7 +275,7 @@ export class LessonRunner {
     if (!step || !run.view) return;
     const start = { ...run.view, clock: { ...run.view.clock, now: at } };
     const [tracker, captions] = [createTracker(step, start), new CaptionTracker(step, start)];
-    this.#attempt = { step, tracker, captions, isSolved: false, hasFailed: false };
+    this.#attempt = { step, tracker, captions, needsTime: timeNeedsOf(step.checks), isSolved: false, hasFailed: false };
     batch(() => {
       this.#results.value = undefined;
       this.#labStep.value = step.id;
@@ -309,6 +311,8 @@ export class LessonRunner {
       if (isMet && this.#lab.phase.is === 'live') this.#recordSolved(attempt);
       this.#results.value = { ...tracker.standing, met, step: step.id, caption: attempt.captions.current };
     });
+    const needsTime = attempt.needsTime(tracker.standing.verdicts, this.#lab.run!.now);
+    this.#lab.time.keepRunning('step', needsTime && !attempt.isSolved);
     this.#probe();
   }
 

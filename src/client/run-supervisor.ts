@@ -32,7 +32,7 @@ export class RunSupervisor {
     () => this.#retryStart(),
   );
   /** The lab's time and its actual rate, as the emulator last reported them. */
-  readonly clock = signal<{ now: Micros; rate: number } | undefined>(undefined);
+  readonly clock = signal<{ now: Micros; rate: number; isResting?: true } | undefined>(undefined);
   /** The replay may have led to another state, because another version of the emulator recorded the script. */
   readonly hasDiverged = signal(false);
   /** Why the lab is standing still, while it waits for code that a command needs. */
@@ -133,10 +133,11 @@ export class RunSupervisor {
     if (!run || run !== this.current) return;
     if (message.type === 'diverged') this.hasDiverged.value = true;
     if (message.type === 'clock') {
-      const { now, rate } = message;
+      const { now, rate, isResting } = message;
       this.download.value = message.download;
       const before = this.clock.peek();
-      if (before?.now !== now || before.rate !== rate) this.clock.value = { now, rate };
+      if (before?.now !== now || before.rate !== rate || before.isResting !== isResting)
+        this.clock.value = { now, rate, ...(isResting && { isResting }) };
     }
     this.#owner.onMessage(run, message);
   }

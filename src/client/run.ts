@@ -76,7 +76,7 @@ export class LabRun {
   /** Each function takes a message, and returns whether it was waiting for it. Undefined means that the run is over. */
   readonly #waiting = new Set<(message: FromLab | undefined) => boolean>();
   readonly #recordingIds = new WeakMap<ScriptMoment, number>();
-  #rate: number | undefined;
+  #isStopped = false;
   #probeCount = 0;
   #hasEnded = false;
 
@@ -202,7 +202,7 @@ export class LabRun {
   takesKeys(id: string): boolean {
     if (this.scrollbackOf(id).length > 0) return true;
     const openedAt = this.#terminals.get(id)?.openedAt;
-    return openedAt !== undefined && (this.#rate === 0 || this.now - openedAt >= promptTimeout);
+    return openedAt !== undefined && (this.#isStopped || this.now - openedAt >= promptTimeout);
   }
 
   receive(message: FromLab): void {
@@ -232,10 +232,10 @@ export class LabRun {
     this.emit('view', view);
   }
 
-  #tick({ now, rate, events }: Extract<FromLab, { type: 'clock' }>): void {
+  #tick({ now, events, rate, isResting }: Extract<FromLab, { type: 'clock' }>): void {
     this.now = Math.max(this.now, now);
     this.events = events;
-    this.#rate = rate;
+    this.#isStopped = rate === 0 && !isResting;
     const { view } = this;
     // Some checks measure time, so they need a new view even when nothing else changes.
     if (view && now - view.clock.now >= second) this.#show({ ...view, clock: { ...view.clock, now } });

@@ -2,15 +2,21 @@ import { signal } from '@preact/signals-core';
 
 const fastForwardRate = 100;
 
+/** Why the clock mustn't rest. `page`: it doesn't show rests, or times the learner; `step`: a check is waiting. */
+type ReasonToRun = 'page' | 'step' | 'learner';
+
 /** How fast the learner wants time to pass in the lab. */
 export class TimeControl {
   readonly #speed = signal(1);
   readonly #isPaused = signal(false);
   readonly #isFastForwarding = signal(false);
   #isHidden = false;
+  readonly #reasonsToRun = new Set<ReasonToRun>(['page']);
   readonly #onChange: () => void;
+  readonly #onRestChange: () => void;
 
-  constructor(onChange: () => void) {
+  constructor(onChange: () => void, onRestChange: () => void) {
+    this.#onRestChange = onRestChange;
     this.#onChange = onChange;
   }
 
@@ -37,14 +43,26 @@ export class TimeControl {
     return this.#isPaused.peek() || this.#isHidden ? 0 : this.#speed.peek();
   }
 
+  /** Whether time may stop while nothing happens. All time that passes has to be replayed, for every test and reload. */
+  get mayRest(): boolean {
+    return this.#reasonsToRun.size === 0;
+  }
+
+  keepRunning(reason: ReasonToRun, applies: boolean): void {
+    const before = this.mayRest;
+    this.#reasonsToRun[applies ? 'add' : 'delete'](reason);
+    if (this.mayRest !== before) this.#onRestChange();
+  }
+
   /** Sets the speed, and lets time run. */
   setSpeed(speed: number): void {
     this.#speed.value = speed;
     this.setPaused(false);
   }
 
-  /** Returns to normal speed. A paused lab stays paused. */
+  /** Returns to normal speed, with its rests. A paused lab stays paused. */
   resetSpeed(): void {
+    this.keepRunning('learner', false);
     this.#speed.value = 1;
     this.setFastForwarding(false);
   }

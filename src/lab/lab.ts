@@ -184,6 +184,10 @@ export class Lab {
     for (const line of lines) if (isLine(line)) this.#replayed.push(line);
   }
 
+  get hasLinesToReplay(): boolean {
+    return this.#replayed.length > 0;
+  }
+
   /** Whether no input waits for the end of a hold. */
   get isAtRest(): boolean {
     return this.#inbox.length === 0 && this.holds.length === 0;

@@ -306,6 +306,8 @@ export type ToLab =
    * traffic don't restart it. Above rate 1, such a command runs as fast as possible.
    */
   | { type: 'rate'; rate: number; stopAfterExec?: boolean }
+  /** Whether this run's clock stops while nothing is happening: see `Quiet`. At first it doesn't. */
+  | { type: 'rest'; isAllowed: boolean }
   /**
    * How many characters of terminal output the page has taken in, over all runs. From the first such message on, a live
    * lab waits while the page is far behind.
@@ -409,9 +411,9 @@ export type FromLab =
   | { type: 'script'; script: Script }
   /**
    * The virtual time and its rate, and the number of events so far. Sent at most once a frame. With `download`, time stands
-   * still and inputs wait, whatever the rate.
+   * still and inputs wait, whatever the rate. A lab that `isResting` has the rate 0 until its next input.
    */
-  | { type: 'clock'; now: Micros; rate: number; events: number; download?: DownloadDelay }
+  | { type: 'clock'; now: Micros; rate: number; events: number; download?: DownloadDelay; isResting?: true }
   /** `missing`: the worker could not be fetched. Otherwise the emulator stopped with an error. */
   | { type: 'failed'; message: string; missing?: true; run?: number };
 

@@ -266,12 +266,12 @@ class HostClock extends Clock {
     this.#lab.soon(work);
   }
 
-  override after(delay: Micros, work: () => void): Cancel {
-    return this.#lab.after(delay, work);
+  override after(delay: Micros, work: () => void, isCountdown?: boolean): Cancel {
+    return this.#lab.after(delay, work, isCountdown);
   }
 
-  override at(time: Micros, work: () => void): Cancel {
-    return this.#lab.at(time - this.skew, work);
+  override at(time: Micros, work: () => void, isCountdown?: boolean): Cancel {
+    return this.#lab.at(time - this.skew, work, isCountdown);
   }
 
   override hold(hold: Hold): void {

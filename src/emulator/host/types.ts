@@ -196,7 +196,7 @@ export interface Process {
   /** Whether a signal has another disposition than `default`. */
   handles: (signal: Signal) => boolean;
 
-  sleep: (span: Micros) => Co<void>;
+  sleep: (span: Micros, isCountdown?: boolean) => Co<void>;
   /** Adds computing time; waits once it adds up to a millisecond, so that an endless loop advances the clock. */
   charge: (span: Micros) => Co<void>;
   /** Adds computing time, which the next `charge` waits for. */

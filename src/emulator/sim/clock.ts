@@ -12,6 +12,8 @@ export type Cancel = () => void;
 
 interface Timer {
   at: Micros;
+  readonly setAt: Micros;
+  readonly isCountdown: boolean;
   seq: number;
   run: (() => void) | undefined;
 }
@@ -72,16 +74,27 @@ export class Clock {
     this.#ready.push(this.trace?.bind(work) ?? work);
   }
 
-  /** Runs `work` after `delay` microseconds (fractions are rounded up, negative counts as 0). */
-  after(delay: Micros, work: () => void): Cancel {
-    return this.at(this.#now + Math.max(0, Math.ceil(delay)), work);
+  /**
+   * Runs `work` after `delay` microseconds (fractions are rounded up, negative counts as 0).
+   * @param isCountdown marks a round of a loop that leads up to something, as when a health check is failing. A page's
+   * clock doesn't rest meanwhile
+   */
+  after(delay: Micros, work: () => void, isCountdown = false): Cancel {
+    return this.at(this.#now + Math.max(0, Math.ceil(delay)), work, isCountdown);
   }
 
   /** Runs `work` at an instant; one in the past counts as now. */
-  at(time: Micros, work: () => void): Cancel {
+  at(time: Micros, work: () => void, isCountdown = false): Cancel {
     // Work scheduled at NaN would never run, and would block all work after it.
     if (Number.isNaN(time)) throw new RangeError('work scheduled at NaN');
-    const timer: Timer = { at: Math.max(time, this.#now), seq: this.#seq++, run: this.trace?.bind(work) ?? work };
+    const setAt = this.#now;
+    const timer: Timer = {
+      at: Math.max(time, setAt),
+      setAt,
+      isCountdown,
+      seq: this.#seq++,
+      run: this.trace?.bind(work) ?? work,
+    };
     push(this.#timers, timer);
     return () => {
       timer.run = undefined;
@@ -93,6 +106,11 @@ export class Clock {
     if (this.#readyHead < this.#ready.length) return this.#now;
     while (this.#timers[0] && !this.#timers[0].run) pop(this.#timers);
     return this.#timers[0]?.at;
+  }
+
+  /** The timers that will fire up to an instant, unless they're cancelled. */
+  timersDueBy(time: Micros): Pick<Timer, 'setAt' | 'isCountdown'>[] {
+    return this.#timers.filter(({ at, run }) => run && at <= time);
   }
 
   /** Runs one piece of work due at or before `limit`. False: nothing is due, or a hold is open. */
@@ -203,8 +221,8 @@ export function* wait<T>(start: Wait<T>): Co<T> {
 }
 
 /** Waits for a span of virtual time. */
-export function* sleep(clock: Clock, span: Micros): Co<void> {
-  yield (resume) => clock.after(span, () => resume.value(undefined));
+export function* sleep(clock: Clock, span: Micros, isCountdown = false): Co<void> {
+  yield (resume) => clock.after(span, () => resume.value(undefined), isCountdown);
 }
 
 /** Runs a coroutine for at most `limit`. After that it is killed, and the result is what `late` returns or throws. */

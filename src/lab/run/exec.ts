@@ -81,6 +81,10 @@ export class Commands {
     }
   }
 
+  get isAnyRunning(): boolean {
+    return this.#running.size > 0;
+  }
+
   /** The command with this ID; undefined before it begins and after it has ended. */
   running(id: string): Execution | undefined {
     return this.#running.get(id);

@@ -149,8 +149,9 @@ export class Pace {
   #download: DownloadDelay | undefined;
   /** Time stands still until the next input or rate. */
   #stopped = false;
-  /** Time has passed `idleLimit` without an input, and waits for the next one. */
+  /** Time waits for an input, because it has passed `idleLimit` without one, or because it rests. */
   #idle = false;
+  #isQuiet: (() => boolean) | undefined;
   #isBlocked = false;
   /** The timer of the next slice: there is never more than one. */
   #timer: ReturnType<typeof setTimeout> | undefined;
@@ -174,6 +175,10 @@ export class Pace {
   /** Virtual per real time at present. It is also 0 while time waits for an input. */
   get rate(): number {
     return this.#idle ? 0 : this.#rate;
+  }
+
+  get isResting(): boolean {
+    return this.#idle && this.#rate === 1;
   }
 
   /**
@@ -203,11 +208,21 @@ export class Pace {
     this.#schedule(0);
   }
 
+  /**
+   * Lets time rest until the next input or rate, whenever a condition holds. That only applies at rate 1, since someone
+   * who has chosen another wants time to pass.
+   */
+  restWhen(isQuiet: (() => boolean) | undefined): void {
+    this.#isQuiet = isQuiet;
+    if (this.isResting) this.wake();
+  }
+
   /** Runs up to a time as fast as possible, even after `stop`, then continues at the rate. */
   runTo(until: Micros): void {
     this.#goal = until;
     this.#report = { at: performance.now(), pause: firstReport };
     this.#stopped = false;
+    if (this.isResting) this.#idle = false;
     this.#schedule(0);
   }
 
@@ -302,7 +317,8 @@ export class Pace {
       this.#goal = undefined;
       this.#lastInput = this.#lab.now;
       this.#tie();
-    } else if (came === 'reached') this.#idle = this.#lab.now >= this.#end();
+    } else if (came === 'reached')
+      this.#idle = this.#lab.now >= this.#end() || (this.#rate === 1 && !!this.#isQuiet?.());
     this.#working = false;
     const isOnItsWay = this.#goal !== undefined || (this.isRushing && came !== 'reached');
     if (!isOnItsWay || began - this.#report.at > this.#report.pause) {

@@ -1,6 +1,7 @@
 import type { Micros } from '../../emulator/sim/index.ts';
 import type { Lab } from '../lab.ts';
 import { Pace } from './pace.ts';
+import { Quiet } from './quiet.ts';
 import type { FromLab } from '../port.ts';
 
 /**
@@ -24,6 +25,7 @@ export class Run {
   readonly pace: Pace;
   /** Moments at which the lab told something, in order, at least 20 events apart. */
   readonly way: Place[] = [];
+  readonly #quiet: Quiet;
   readonly #view;
   #told: FromLab[] = [];
   #sent = 0;
@@ -36,12 +38,18 @@ export class Run {
   constructor(lab: Lab, onWorked: (run: Run) => void, onError: (run: Run, error: unknown) => void) {
     this.lab = lab;
     this.#view = lab.view();
+    this.#quiet = new Quiet(lab);
     lab.output.subscribe((message) => this.#add(message));
     this.pace = new Pace(
       lab,
       () => onWorked(this),
       (error) => onError(this, error),
     );
+  }
+
+  allowRests(isAllowed: boolean): void {
+    this.#quiet.stir();
+    this.pace.restWhen(isAllowed ? () => this.#quiet.isQuiet() : undefined);
   }
 
   #add(message: FromLab): void {
@@ -69,7 +77,8 @@ export class Run {
     if (!this.isWhole) this.#told = [];
     this.#sent = this.#told.length;
     for (const message of told) send(message);
-    const { now, rate, download } = this.pace;
-    send({ type: 'clock', now, rate, events: this.lab.cluster.clock.steps, ...(download && { download }) });
+    const { now, rate, download, isResting } = this.pace;
+    const { steps: events } = this.lab.cluster.clock;
+    send({ type: 'clock', now, rate, events, ...(download && { download }), ...(isResting && { isResting }) });
   }
 }

@@ -125,6 +125,10 @@ export class LabSession {
         this.#run?.pace.setRate(message.rate);
         this.#flush();
         return;
+      case 'rest':
+        this.#run?.allowRests(message.isAllowed);
+        this.#flush();
+        return;
       case 'output.shown':
         this.#output.shown = message.characters;
         this.#throttle();
@@ -264,6 +268,7 @@ export class LabSession {
     this.#stopsAfterExec = false;
     this.#runningExec = undefined;
     this.#updateRush();
+    run.allowRests(false);
     run.pace.setRate(rate);
     this.#send({ type: 'ready', ...this.#id });
     run.send(this.#send, true);

@@ -13,7 +13,7 @@ export type ValueTypes = typeof valueTypes;
 export type Sentences = Readonly<Record<string, Text>>;
 
 /** A check with its values filled in. It has either `judge`, if the present view is all that it needs, or `begin`. */
-export type Rule = Pick<Predicate, 'probe' | 'isProbeOptional' | 'createPolling'> & {
+export type Rule = Pick<Predicate, 'probe' | 'isProbeOptional' | 'createPolling' | 'measuresTime'> & {
   /** What the learner has to achieve. */
   readonly goal: Text;
   /** A shell command that succeeds on a real manager while the check holds. Recordings of lessons wait for it. */

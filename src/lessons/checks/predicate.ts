@@ -53,6 +53,8 @@ export interface Predicate {
   readonly promisedIn?: string;
   /** It guards against a rare mistake, so the page only lists it while it's what keeps the step unsolved. */
   readonly isQuiet?: true;
+  /** Time alone can make it hold, so the lab's clock doesn't rest until it does. */
+  readonly measuresTime?: true;
   /** The version of its step's checks that added it: see `model/step-versions.ts`. */
   readonly since?: number;
   /** Set for `ask`: the question to the learner. */

@@ -48,7 +48,7 @@ function Parts({ hosts, words, first, picture }: Props): JSX.Element {
         t={t}
         picture={<div class="picture">{picture}</div>}
         timeBar={
-          <TimeBar t={t}>
+          <TimeBar t={t} neverRests>
             <ShareLab t={t} />
           </TimeBar>
         }

@@ -5,6 +5,7 @@ import { watchCaptions } from '../../../src/lessons/run/watch-captions.ts';
 import type { View } from '../../../src/lab/index.ts';
 import { describeLessons, withGoals } from './lessons.ts';
 import { allHold, runWork, second, sharedLabs, solveStep, checkResults } from './lesson-lab.ts';
+import { watchForStall } from './rests.ts';
 
 /* Checks that each step begins unsolved, is solved by its solution on several seeds, and can be opened directly. */
 
@@ -27,8 +28,8 @@ function comparable({ swarm }: View): unknown {
 }
 
 /**
- * Solves a lesson step by step, and checks that each step begins unsolved, is not solved by waiting, remains solved
- * after its solution, and shows each of its captions.
+ * Solves a lesson step by step, and checks that each step begins unsolved, is not solved by waiting, needs no time
+ * in which a page's clock would rest, remains solved after its solution, and shows each of its captions.
  *
  * @returns the state in which each step began, by its ID
  */
@@ -43,7 +44,9 @@ async function solveAll(lesson: Lesson, seed: string): Promise<ReadonlyMap<strin
     expect(lab.tracker.standing.met, `${step.id} at its beginning`).toBe(false);
     await runWork(lab.advance(60 * second));
     expect(lab.tracker.standing.met, `${step.id} after a minute without input`).toBe(false);
+    const hasStalled = watchForStall(lab, step);
     await solveStep(lab, lesson, step);
+    expect(hasStalled(), `${step.id} waits while the clock rests`).toBe(false);
     expect(checkResults(lab, step), `${step.id} solved`).toEqual(allHold(step));
     await runWork(lab.advance(15 * second));
     expect(checkResults(lab, step), `${step.id} 15 s later`).toEqual(allHold(step));

@@ -48,7 +48,7 @@ export function watchHealth(daemon: Daemon, container: Container): void {
   daemon.clock.trace?.record<EngineEvent>({ kind: 'health-plan', about: container.id, delay: delay() });
 
   const schedule = (): void => {
-    const cancel = daemon.clock.after(delay(), () => {
+    const check = (): void => {
       container.timers.delete(cancel);
       if (container.status !== 'running') return arm();
       const start = daemon.clock.now;
@@ -59,7 +59,9 @@ export function watchHealth(daemon: Daemon, container: Container): void {
         judge(daemon, container, health, plan, { start, code, output, counts });
         if (container.running) arm();
       });
-    });
+    };
+    const isUndecided = health.status === 'starting' || (health.status === 'healthy' && health.failingStreak > 0);
+    const cancel = daemon.clock.after(delay(), check, isUndecided);
     container.timers.add(cancel);
   };
   const arm = daemon.clock.trace?.bind(schedule) ?? schedule;
@@ -87,10 +89,11 @@ function probe(daemon: Daemon, container: Container, plan: Plan, done: (code: nu
     cancelTimeout();
     if (container.space === space) done(code, text);
   };
-  const cancelTimeout = daemon.clock.after(plan.timeout, () => {
+  const giveUp = (): void => {
     if (!over) process?.signal('SIGKILL');
     finish(-1, `Health check exceeded timeout (${shortDuration(plan.timeout)})${output && `: ${output}`}`);
-  });
+  };
+  const cancelTimeout = daemon.clock.after(plan.timeout, giveUp, container.health?.status !== 'unhealthy');
   container.timers.add(cancelTimeout);
   emit(`exec_start: ${command}`);
   const { instead } = container.image.remote.definition;

@@ -289,8 +289,8 @@ export class LinuxProcess implements Process, Owner {
     return (this.signals.dispositions.get(signal) ?? 'default') !== 'default';
   }
 
-  *sleep(span: Micros): Co<void> {
-    yield* sleep(this.clock, Math.max(span, COSTS.timerSlack));
+  *sleep(span: Micros, isCountdown?: boolean): Co<void> {
+    yield* sleep(this.clock, Math.max(span, COSTS.timerSlack), isCountdown);
   }
 
   *charge(span: Micros): Co<void> {

@@ -103,7 +103,8 @@ class Server implements Monitor {
 
   *#judge(group: Group, interval: number): Co<never> {
     for (;;) {
-      yield* this.#self.sleep(interval * second);
+      const isPending = this.rules.some((rule) => stateOf(rule) === 'pending');
+      yield* this.#self.sleep(interval * second, isPending);
       for (const rule of this.rules) if (rule.group === group) rule.evaluate(this.storage, this.now);
     }
   }

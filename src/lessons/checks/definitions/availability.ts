@@ -171,6 +171,7 @@ export const zeroDowntime = defineCheck('service.zero-downtime', {
   },
   create: ({ goals, messages }, service, _, { proxy, 'grace-period': gracePeriod }) => ({
     goal: sentence(goals.zeroDowntime, { service }),
+    ...(gracePeriod > 0 && { measuresTime: true }),
     begin: watchRelease(service, proxy, (endedAt, requests, { clock }) => {
       // Requests that hang, or that a proxy sends to old tasks, fail late.
       const until = endedAt + gracePeriod * second;

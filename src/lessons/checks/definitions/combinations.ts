@@ -159,6 +159,7 @@ export function lasting(check: Predicate, seconds: number): Predicate {
     name: `lasting(${check.name},${seconds}s)`,
     words: sentence(goals.lasting, { parts: goalOf(check), n: seconds }),
     combination: { type: 'lasting', parts: [check], seconds },
+    measuresTime: true,
     begin: (start) => {
       const judge = check.begin(start);
       let since: number | undefined;
@@ -181,6 +182,7 @@ export function steady(checks: readonly Predicate[], seconds: number): Predicate
     name: `steady=${seconds}s`,
     words: sentence(goals.steady, { n: seconds }),
     combination: { type: 'steady', parts: checks, seconds },
+    measuresTime: true,
     begin: (start) => {
       const judges = checks.map((check) => check.begin(start));
       let since: number | undefined;

@@ -250,6 +250,7 @@ export const connectionSurvives = defineCheck('service.connection-survives', {
   },
   create: ({ goals, messages }, service, seconds) => ({
     goal: sentence(goals.survivesIdle, { service, n: Number((seconds / 60).toFixed(2)) }),
+    measuresTime: true,
     begin: watchRequests((since, now) => {
       const own = since.filter((each) => senderOf(each, now) === service);
       const survived = own.some(({ at, from, outcome }, i) => {

@@ -95,6 +95,7 @@ export const serviceStableFor = defineCheck('service.stable-for', {
   },
   create: ({ goals, messages }, service, seconds) => ({
     goal: sentence(goals.stable, { service, n: seconds }),
+    measuresTime: true,
     begin: () => {
       let since: number | undefined;
       return ({ now }) => {

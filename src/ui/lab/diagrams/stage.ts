@@ -9,7 +9,9 @@ import type { Playback } from './playback.ts';
 export interface Stage {
   readonly locale: Locale;
   readonly t: Messages;
-  readonly clock: ReadonlySignal<{ readonly now: Micros; readonly rate: number } | undefined>;
+  readonly clock: ReadonlySignal<
+    { readonly now: Micros; readonly rate: number; readonly isResting?: true } | undefined
+  >;
   /** False on the way to another moment, which nobody watches. */
   readonly isReady: boolean;
   /** Changes when the picture may be rearranged: at a new step, or after a jump in time. */

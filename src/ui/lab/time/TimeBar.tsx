@@ -6,6 +6,7 @@ import { lazy } from '../../controls/lazy.tsx';
 import type { Messages } from '../../words/index.ts';
 import { useLab } from '../context.tsx';
 import { elapsed } from './elapsed.ts';
+import { RestSign } from './RestSign.tsx';
 import { timeUsedBy, type ShownTime } from './step-time.ts';
 import { SpeedButton, TimeMenu } from './TimeMenu.tsx';
 import { UndoButton } from './UndoButton.tsx';
@@ -16,6 +17,8 @@ interface Props {
   t: Messages;
   /** What Reset does. By default it starts the lab over. */
   onReset?: (() => void) | undefined;
+  /** For a lab that is there to be watched. */
+  neverRests?: boolean;
   /** Further buttons for the menu, before Reset. */
   children?: ComponentChildren;
 }
@@ -24,8 +27,8 @@ interface Props {
  * Pause, fast-forward, the clock, the timeline, undo, and a menu with the rest. While the focus is in the bar, Space
  * pauses and `.` runs one event.
  */
-export function TimeBar({ t, onReset, children }: Props): JSX.Element {
-  const { lab, timeline, fastForward, layout } = useLab();
+export function TimeBar({ t, onReset, neverRests = false, children }: Props): JSX.Element {
+  const { lab, timeline, fastForward, layout, challenge } = useLab();
   const { time } = lab;
   const stopped = time.isPaused || (lab.isReady && lab.isStopped);
   const onKeyDown = (event: KeyboardEvent): void => {
@@ -73,6 +76,8 @@ export function TimeBar({ t, onReset, children }: Props): JSX.Element {
         <Elapsed />
       </span>
       <SpeedButton t={t} />
+      {/* A challenge's result is the time on this clock. */}
+      {!neverRests && !challenge && <RestSign t={t} />}
       <div class="history">{used.current && <Timeline t={t} />}</div>
       {used.current && <UndoButton t={t} />}
       <TimeMenu t={t} onReset={onReset ?? (() => lab.restart())}>

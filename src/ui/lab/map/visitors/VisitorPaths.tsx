@@ -59,7 +59,9 @@ export function VisitorPaths({ view, hosts, t }: Props): JSX.Element {
       );
     const flying = (dots.current ??= new Dots(element.querySelector('.dots')!));
     return stage.clock.subscribe((clock) => {
-      if (clock && stage.isReady) flying.show(recent, Math.max(clock.now, view.clock.now), clock.rate, route);
+      // Dots that froze on their way would look like a lab that hangs.
+      if (clock && !clock.isResting && stage.isReady)
+        flying.show(recent, Math.max(clock.now, view.clock.now), clock.rate, route);
       else flying.clear();
     });
   });

@@ -1,0 +1,64 @@
+import { minute, second, type Micros } from '../../emulator/sim/index.ts';
+import type { Lab } from '../lab.ts';
+import type { FromLab } from '../port.ts';
+import { mayChangeResults } from '../script/effective-input.ts';
+import type { Patch } from '../view/view.ts';
+
+/** How long a lab runs on after the least sign of life, such as a key. */
+const patience: Micros = 10 * second;
+/** A timer that is set this soon after a change may be its consequence, such as a new container's `sleep 60`. */
+const aftermath: Micros = 5 * second;
+/** What a timer has started, such as a cron job, gets this long to show. */
+const reaction: Micros = 2 * second;
+/** Nobody watches an unchanging lab for longer than this. */
+const horizon: Micros = 10 * minute;
+
+/** The parts of the view that keep changing for as long as a site has customers. */
+const routine = new Set<unknown>(['clock', 'visitors', 'traffic', 'requests', 'abandonedRequests']);
+const isRoutine = ({ path }: Patch): boolean => routine.has(path[0]) || path[2] === 'volumeFiles';
+
+/**
+ * Tells when a lab only repeats itself. Heartbeats and health checks never stop, so there's always a timer. But once
+ * every timer that was running at the last change has fired without causing another change, the rest are routine.
+ */
+export class Quiet {
+  readonly #lab: Lab;
+  #changedAt: Micros;
+  #busyUntil: Micros = 0;
+
+  /** @param lab it must publish its view */
+  constructor(lab: Lab) {
+    this.#lab = lab;
+    this.#changedAt = lab.now;
+    this.stir();
+    lab.output.subscribe((message) => {
+      if (isChange(message)) this.#changedAt = lab.now;
+      else if (message.type !== 'script.line' && message.type !== 'terminal.output') return;
+      this.stir();
+    });
+  }
+
+  /** Keeps the lab from counting as quiet for a while. */
+  stir(span = patience): void {
+    this.#busyUntil = Math.max(this.#busyUntil, this.#lab.now + span);
+  }
+
+  /** Call this at least once a virtual second, between two instants, when all changes have been published. */
+  isQuiet(): boolean {
+    const { cluster, commands, terminals, hasLinesToReplay, now } = this.#lab;
+    const timers = cluster.clock.timersDueBy(this.#changedAt + horizon);
+    if (timers.some(({ setAt }) => setAt <= this.#changedAt + aftermath)) this.stir(reaction);
+    const isBusy =
+      timers.some(({ isCountdown }) => isCountdown) ||
+      hasLinesToReplay ||
+      commands.isAnyRunning ||
+      Object.values(terminals.view()).some(({ ignoresInput }) => ignoresInput);
+    return !isBusy && now >= this.#busyUntil;
+  }
+}
+
+export function isChange(message: FromLab): boolean {
+  if (message.type === 'patch') return !message.patches.every(isRoutine);
+  if (message.type === 'script.line') return mayChangeResults(message.line.input);
+  return message.type === 'exec.done' || message.type === 'command.done';
+}

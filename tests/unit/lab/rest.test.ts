@@ -1,0 +1,112 @@
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
+import { minute, second } from '../../../src/emulator/sim/index.ts';
+import { advanceTo, createLab, headerOf, runCommand, type FromLab, type Lab } from '../../../src/lab/index.ts';
+import { openLocalLab } from '../../../src/lab/run/local-port.ts';
+import { Quiet } from '../../../src/lab/run/quiet.ts';
+import { starts } from '../../../src/lessons/model/starts.ts';
+
+const host = 'swarm-manager';
+
+/** Runs a command, and lets time pass until the lab is quiet. Returns how many seconds that took, up to 20 minutes. */
+async function quietAfter(command: string): Promise<{ lab: Lab; seconds: number }> {
+  const lab = createLab(headerOf(starts.S3, 'rest'));
+  const quiet = new Quiet(lab);
+  expect(await runCommand(lab, host, command)).toMatchObject({ exit: 0 });
+  const began = lab.now;
+  while (!quiet.isQuiet() && lab.now < began + 20 * minute) await advanceTo(lab, lab.now + second);
+  return { lab, seconds: (lab.now - began) / second };
+}
+
+const containerOf = (lab: Lab) => Object.values(lab.view().containers)[0]!;
+
+test('a swarm with running services is quiet within a quarter of a minute', async () => {
+  expect((await quietAfter('docker service create --replicas 3 -p 80:80 nginx')).seconds).toBeLessThanOrEqual(15);
+});
+
+test('a container gets to the end of its sleep, unless that is hours away', async () => {
+  expect(containerOf((await quietAfter('docker run -d alpine sleep 300')).lab).state).toBe('exited');
+  expect((await quietAfter('docker run -d alpine sleep 1d')).seconds).toBeLessThanOrEqual(15);
+});
+
+test('a loop gets one round, after which it is routine', async () => {
+  const loop = `docker run -d -v logs:/logs alpine sh -c 'while sleep 60; do echo round >> /logs/all; done'`;
+  expect((await quietAfter(loop)).lab.view().hosts[host]!.volumeFiles).toEqual({ 'logs/all': 'round\n' });
+});
+
+test('a health check counts all of its failures', async () => {
+  const { lab } = await quietAfter('docker run -d --health-cmd false nginx');
+  expect(containerOf(lab).health).toBe('unhealthy');
+});
+
+test('a health check that hangs gets to its time limit, but healthy ones are routine', async () => {
+  const check = '--health-interval 20s --health-cmd "test ! -e /stuck || sleep 1d"';
+  const { lab } = await quietAfter(`docker run -d --name app ${check} nginx; sleep 21; docker exec app touch /stuck`);
+  expect(containerOf(lab).health).toBe('unhealthy');
+  const healthy = await quietAfter('docker service create --replicas 9 --health-interval 1s --health-cmd true nginx');
+  expect(healthy.seconds).toBeLessThanOrEqual(15);
+});
+
+test('an alert that is pending gets to fire', { tags: 'slow' }, async () => {
+  const files = `mkdir p && echo '{global: {evaluation_interval: 5s}, rule_files: [rules.yml]}' > p/prometheus.yml
+    echo '{groups: [{name: all, rules: [{alert: Always, expr: vector(1), for: 2m}]}]}' > p/rules.yml`;
+  const { lab } = await quietAfter(`${files}; docker run -d -p 9090:9090 -v /root/p:/etc/prometheus prom/prometheus`);
+  expect((await runCommand(lab, host, 'curl -s 127.0.0.1:9090/api/v1/alerts')).stdout).toContain('"firing"');
+});
+
+beforeEach(() => void vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] }));
+afterEach(() => void vi.useRealTimers());
+
+/** A page's lab that may rest. `wait` lets real seconds pass, and returns the latest report of its clock. */
+function restingLab() {
+  const port = openLocalLab();
+  onTestFinished(() => port.close());
+  const header = headerOf(starts.S3, 'rest');
+  let clock: Extract<FromLab, { type: 'clock' }>;
+  port.listen((message) => message.type === 'clock' && (clock = message));
+  port.post({ type: 'create', header });
+  port.post({ type: 'rest', isAllowed: true });
+  const wait = async (seconds: number) => {
+    await vi.advanceTimersByTimeAsync(1000);
+    await vi.dynamicImportSettled();
+    await vi.advanceTimersByTimeAsync((seconds - 1) * 1000);
+    return { seconds: Math.round((clock.now - header.start) / second), isResting: clock.isResting ?? false };
+  };
+  return { port, header, wait };
+}
+
+test("a resting clock goes on where it stopped, at the next input or when it's told to", async () => {
+  const { port, wait } = restingLab();
+  expect(await wait(3600)).toEqual({ seconds: 12, isResting: true });
+  port.post({ type: 'input', input: { type: 'mark', name: 'here' } });
+  expect(await wait(3)).toEqual({ seconds: 15, isResting: false });
+  expect(await wait(3600)).toEqual({ seconds: 22, isResting: true });
+  port.post({ type: 'rest', isAllowed: false });
+  expect(await wait(60)).toEqual({ seconds: 82, isResting: false });
+});
+
+test("a clock that is paused or sped up doesn't rest", async () => {
+  const { port, wait } = restingLab();
+  port.post({ type: 'rate', rate: 10 });
+  expect(await wait(6)).toMatchObject({ seconds: expect.closeTo(60, -1), isResting: false });
+  port.post({ type: 'rate', rate: 0 });
+  expect(await wait(60)).toMatchObject({ isResting: false });
+});
+
+test('a replay plays through the pauses in its script', async () => {
+  const { port, header, wait } = restingLab();
+  const lines = [{ at: header.start + minute, seq: 0, input: { type: 'mark', name: 'late' } } as const];
+  port.post({ type: 'replay', script: { header, lines }, until: header.start, goesOn: true });
+  port.post({ type: 'rest', isAllowed: true });
+  expect(await wait(600)).toEqual({ seconds: 70, isResting: true });
+});
+
+test('a command in a terminal keeps the clock running, however long it sleeps', async () => {
+  const lab = createLab(headerOf(starts.S3, 'rest'));
+  const quiet = new Quiet(lab);
+  lab.input({ type: 'terminal.open', terminal: 'one', host, cols: 80, rows: 24 });
+  lab.input({ type: 'terminal.input', terminal: 'one', data: 'sleep 1h\r' });
+  await advanceTo(lab, lab.now + 59 * minute);
+  expect(quiet.isQuiet()).toBe(false);
+  await advanceTo(lab, lab.now + 2 * minute);
+  expect(quiet.isQuiet()).toBe(true);
+});
