@@ -16,7 +16,7 @@ import { serveSite } from '../shared/site-server.ts';
 import { endWhenTold } from '../../cli/shutdown.ts';
 import { fail, readOptions, wholeOf } from '../../cli/options.ts';
 import { packageVersion } from '../../cli/package-folder.ts';
-import { GradingThread } from '../../features/classroom/cli/grading-thread.ts';
+import { GradingThreads } from '../../features/classroom/cli/grading-thread.ts';
 import { lessonFinder } from '../../features/classroom/cli/lesson-finder.ts';
 import { backUp, openDatabase, readAddress, readPassword } from '../../features/classroom/cli/server-options.ts';
 
@@ -176,10 +176,11 @@ if (!values['keep-expired']) {
   setInterval(sweep, sweepEvery);
 }
 
-const thread = new GradingThread(published);
-const grading = new GradingQueue(database, (job) =>
-  thread.grade(job).catch((error: unknown) => {
-    report(`Couldn't grade ${job.item}/${job.part}, and will try again within an hour: ${String(error)}`);
+const threads = new GradingThreads(published);
+const grading = new GradingQueue(database, (job, signal) =>
+  threads.grade(job, signal).catch((error: unknown) => {
+    if (!signal.aborted)
+      report(`Couldn't grade ${job.item}/${job.part}, and will try again within an hour: ${String(error)}`);
     throw error;
   }),
 );

@@ -33,11 +33,17 @@ const isByPage = ({ type }: Input): boolean => /^(exec|mark|terminal\.(open|resi
  * reported. Answers to questions are not in a script, so they count as right.
  *
  * @param port of a lab that has no other user
+ * @param only the IDs of the steps that matter. The others aren't probed, which for a project takes most of the time
  * @throws Error where the emulator fails
  */
-export async function checkScript(lesson: Lesson, lab: SharedLab, port: LabPort): Promise<CheckedScript> {
+export async function checkScript(
+  lesson: Lesson,
+  lab: SharedLab,
+  port: LabPort,
+  only?: readonly string[],
+): Promise<CheckedScript> {
   const { script, until } = lab;
-  const probedSteps = await probeScript(lesson, lab, port);
+  const probedSteps = await probeScript(lesson, lab, port, only);
   const judges: StepJudge[] = [];
   /** The judge of the step that the lab is at. */
   let judge: StepJudge | undefined;

@@ -59,6 +59,6 @@ export async function isSolvedBySetup(lesson: Lesson, step: Step, lab: SharedLab
     step.solution.some(needsInput) && stepBegunAt(lesson, lines, start)?.checks.some(({ question }) => !question);
   if (!needsWork || hasOriginalSetup(lesson, step, { header, lines: before })) return false;
   const unattended = [...before, ...lines.slice(start).filter((line) => !isByLearner(line))];
-  const { solved } = await checkScript(lesson, { ...lab, script: { header, lines: unattended } }, port);
+  const { solved } = await checkScript(lesson, { ...lab, script: { header, lines: unattended } }, port, [step.id]);
   return solved.includes(step.id);
 }

@@ -1,7 +1,7 @@
 import { emulatorVersion } from '../../lab/script/header.ts';
 import type { LabPort } from '../../lab/index.ts';
 import { SharingError, type SharedLab } from '../../sharing/index.ts';
-import { eventLimit, timeLimit } from './limits.ts';
+import { eventLimit, pulse, silenceLimit } from './limits.ts';
 import { fingerprintOf } from './same-work.ts';
 
 /** The result for a lab that couldn't be judged. `failed` isn't a mark: it means "try again". */
@@ -54,16 +54,25 @@ export async function gradeLab<Grade>(
 async function withinLimits<T>(work: (port: LabPort) => Promise<T>, openLab: () => LabPort): Promise<T | Unjudged> {
   const port = openLab();
   let timer: ReturnType<typeof setTimeout> | undefined;
+  // A lab says nothing by itself during a probe.
+  const asking = setInterval(() => port.post({ type: 'clock.get' }), pulse);
   const exceeded = new Promise<Unjudged>((resolve) => {
-    timer = setTimeout(resolve, timeLimit, failure('The replay took too long.'));
+    const waitAgain = (): void => {
+      clearTimeout(timer);
+      timer = setTimeout(resolve, silenceLimit, failure('The replay has stalled.'));
+    };
+    waitAgain();
     port.listen((message) => {
-      if (message.type === 'clock' && message.events > eventLimit) resolve({ verdict: 'tooLarge' });
+      if (message.type !== 'clock') return;
+      if (message.events > eventLimit) resolve({ verdict: 'tooLarge' });
+      else if (!message.download) waitAgain();
     });
   });
   try {
     return await Promise.race([work(port), exceeded]);
   } finally {
-    clearTimeout(timer);
     port.close();
+    clearInterval(asking);
+    clearTimeout(timer);
   }
 }

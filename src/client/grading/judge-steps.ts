@@ -24,7 +24,8 @@ export async function judgeSteps(
   lab: SharedLab,
   port: LabPort,
 ): Promise<StepsGrade> {
-  const { solved: reached, diverged } = await checkScript(lesson, lab, port);
+  const ids = claimed.flatMap((part) => gradedStep(lesson, part)?.id ?? []);
+  const { solved: reached, diverged } = await checkScript(lesson, lab, port, ids);
   const solved: string[] = [];
   let verdict: StepsGrade['verdict'] = 'resolved';
   for (const part of claimed) {

@@ -1,10 +1,13 @@
 /* The limits of grading, wherever it runs. */
 
 /**
- * The most real time for one lab, in milliseconds, so that one hand-in can't hold up the others. A slow machine or a
- * stalled download can use it up too, so running out says nothing about the work.
+ * Milliseconds after which an emulator that doesn't answer, or waits for a download, is given up. That says nothing
+ * about the work. One that keeps working gets as long as it needs, which the limits on events bound.
  */
-export const timeLimit = 300_000;
+export const silenceLimit = 60_000;
+
+/** Milliseconds between two signs of life. */
+export const pulse = silenceLimit / 6;
 
 /** The most events in one replay, which is also the most that a page saves. This limit is the same on every machine. */
 export const eventLimit = 5_000_000;

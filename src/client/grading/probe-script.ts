@@ -16,6 +16,7 @@ export interface ProbedStep {
  * Carries out the probes of the steps in a script, such as commands that checks run. Each costs a replay, so a step is probed
  * once: where the learner's page marked it as solved or, for an unsolved last step, at the end.
  *
+ * @param only the IDs of the steps to probe; all by default
  * @returns the results by the index of the line that began the step
  * @throws Error where the emulator fails
  */
@@ -23,9 +24,10 @@ export async function probeScript(
   lesson: Lesson,
   { script, until }: SharedLab,
   port: LabPort,
+  only?: readonly string[],
 ): Promise<Map<number, ProbedStep>> {
   const probed = new Map<number, ProbedStep>();
-  const wanted = momentsToProbe(lesson, script, until);
+  const wanted = momentsToProbe(lesson, script, until).filter(({ id }) => only?.includes(id) ?? true);
   if (wanted.length === 0) return probed;
   await replay(port, { script, until }, (reply) => (reply.type === 'clock' && reply.now >= until) || undefined);
   for (const { begin, probes, at } of wanted) {
@@ -40,7 +42,7 @@ export async function probeScript(
 
 function momentsToProbe(lesson: Lesson, script: Script, until: number) {
   const lines = script.lines.filter(({ at }) => at <= until);
-  const moments: { begin: number; probes: Probe[]; at: ProbeMoment }[] = [];
+  const moments: { id: string; begin: number; probes: Probe[]; at: ProbeMoment }[] = [];
   let open: { id: string; begin: number; probes: Probe[] } | undefined;
   for (const [i, { input, at }] of lines.entries()) {
     const step = stepBegunAt(lesson, lines, i);

@@ -33,14 +33,15 @@ async function open(): Promise<Page> {
 /** Replaces the further workers of a page, and returns what they were sent. */
 function watchWorkers(page: Page, change = (port: LabPort): LabPort => port): (ToLab['type'] | 'close')[] {
   const sent: ReturnType<typeof watchWorkers> = [];
-  vi.spyOn(page.lab, 'connect', 'get').mockReturnValue(() => {
+  const value = (): LabPort => {
     const port = change(connect());
     return {
       listen: port.listen,
       post: (message) => (sent.push(message.type), port.post(message)),
       close: () => (sent.push('close'), port.close()),
     };
-  });
+  };
+  Object.defineProperty(page.lab, 'connect', { value });
   return sent;
 }
 

@@ -3,6 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
 import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
 import { lessonFinder } from '../../../../src/features/classroom/cli/lesson-finder.ts';
 import { readHandIn, writeHandIn } from '../../../../src/features/classroom/model/hand-in-file.ts';
@@ -192,4 +193,31 @@ test('the class server tries a failed replay again after an hour', async () => {
   now += 3_600_000;
   await queue.drain();
   expect(await marks()).toMatchObject([{ score: 1 }]);
+});
+
+test('slow submissions get their marks one after another, without holding up a quick one', async () => {
+  const { database, marks } = await classWith(['A', 'B', 'C'].map((name) => ({ ...table[0]!, name })));
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const minutes = [60, 60, 0, 60];
+  const running = new Set<AbortSignal>();
+  const queue = new GradingQueue(database, async ({ part }, signal) => {
+    running.add(signal);
+    await new Promise((resolve) => {
+      setTimeout(resolve, minutes.shift()! * 60_000);
+      signal.addEventListener('abort', resolve);
+    });
+    running.delete(signal);
+    return { verdict: 'resolved', solved: [part] };
+  });
+  const drained = queue.drain();
+  const after = async (passed: number) => {
+    // The database commits between two turns of the event loop.
+    for (let i = 0; i < 12 * passed; i++) await vi.advanceTimersByTimeAsync(5000).then(() => setImmediate());
+    return { marks: (await marks()).filter(({ score }) => score === 1).length, running: running.size };
+  };
+  expect(await after(1)).toEqual({ marks: 1, running: 1 });
+  expect(await after(60)).toEqual({ marks: 2, running: 1 });
+  expect(await after(60)).toEqual({ marks: 3, running: 0 });
+  await drained;
 });

@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { gradeIncident } from '../../../../../src/features/on-call/model/shift/grader.ts';
 import { marksTable } from '../../../../../src/features/on-call/model/shift/marks.ts';
-import { timeLimit } from '../../../../../src/client/grading/limits.ts';
+import { silenceLimit } from '../../../../../src/client/grading/limits.ts';
 import { LabController } from '../../../../../src/client/controller.ts';
 import { LessonRunner } from '../../../../../src/client/lesson-runner.ts';
 import { LabStore } from '../../../../../src/client/storage/lab-store.ts';
@@ -189,7 +189,7 @@ describe('the grader', { tags: 'slow' }, () => {
     onTestFinished(() => void vi.useRealTimers());
     const grading = gradeIncident(shift, 0, { claim: 'resolved', lab }, stalled);
     await expect.poll(() => stalled).toHaveBeenCalled();
-    await vi.advanceTimersByTimeAsync(timeLimit);
+    await vi.advanceTimersByTimeAsync(silenceLimit);
     const grades = [await grading];
     expect(grades).toMatchObject([{ verdict: 'failed' }]);
     expect(marksTable([{ name: 'Ann', shift: '', grades }], 'en')[1]![3]).toBe('');
