@@ -1,4 +1,5 @@
 import { say, type Text } from '../../i18n/text.ts';
+import { registryOf } from '../../lab/rules/workloads.ts';
 import { shellWord } from '../../shell/shell-word.ts';
 import { markdownBlock, markdownText } from '../../text/escape.ts';
 import type { Plan } from '../plan.ts';
@@ -42,7 +43,7 @@ export function guide(plan: Plan, changes: readonly Change[], { isCopied, isRemo
   const data = dataCommands(plan, isRemote);
   const hasBuilds = work.builds.size > 0;
   const builds = hasBuilds ? buildCommands(plan, isCopied) : [];
-  const host = /^[^/]*[.:][^/]*/.exec(registry ?? '')?.[0];
+  const host = registryOf(`${registry ?? ''}/`);
   const login =
     registry === undefined
       ? 'docker login "${STACK_REGISTRY%%/*}"'

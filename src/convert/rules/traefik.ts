@@ -1,11 +1,10 @@
-import { lacksVipLabel, repositoryOf, swarmLabelPrefix } from '../../lab/rules/workloads.ts';
+import { isTraefik, lacksVipLabel, swarmLabelPrefix } from '../../lab/rules/workloads.ts';
 import { append, mapAt, type Draft, type Fields, type Plan } from '../plan.ts';
 import type { Subject } from '../types.ts';
 import { networkName } from './networks.ts';
 
 /* On a swarm, Traefik reads the labels of services, with another provider, and can't detect a container's port. */
 
-const isTraefik = ({ spec }: Draft): boolean => /(^|\/)traefik$/.test(repositoryOf(spec.image ?? ''));
 const isVersion2 = ({ spec }: Draft): boolean => /:v?2(\.|$)/.test(spec.image ?? '');
 const labelsOf = ({ spec }: Draft): string[] => Object.keys(spec.labels ?? {}).filter((key) => /^traefik\./i.test(key));
 
@@ -44,7 +43,7 @@ function addPort(plan: Plan, draft: Draft, labels: Fields): void {
     ...(spec.ports ?? []).map(({ target = 0 }) => target),
     ...(spec.expose ?? []).map((each) => Number.parseInt(each, 10)),
   ];
-  const known = isTraefik(draft) ? [8080] : [...new Set(declared)].sort((a, b) => a - b);
+  const known = isTraefik(spec.image) ? [8080] : [...new Set(declared)].sort((a, b) => a - b);
   // Under Compose, Traefik takes the lowest port that the container exposes.
   const choices = known.length > 0 ? known : [80, 3000, 5000, 8000, 8080, 9000];
   const port = plan.decide('traefik-port', [...path, 'labels'], {
@@ -60,7 +59,7 @@ function addPort(plan: Plan, draft: Draft, labels: Fields): void {
 export function convertTraefik(plan: Plan): void {
   const drafts = [...plan.drafts.values()];
   const routed = drafts.filter((draft) => labelsOf(draft).length > 0);
-  const proxies = drafts.filter(isTraefik);
+  const proxies = drafts.filter(({ spec }) => isTraefik(spec.image));
   const unswitched = proxies.filter((proxy) => !switchProvider(plan, proxy));
   if (routed.length === 0) return;
   if (unswitched.length > 0 || proxies.length === 0) {
@@ -89,7 +88,7 @@ export function convertTraefik(plan: Plan): void {
     plan.note('traefik-labels', [...draft.path, 'labels']);
     addPort(plan, draft, labels);
     const isDirect = draft.spec.labels?.['traefik.enable'] === 'false' || draft.deploy['endpoint_mode'] === 'dnsrr';
-    if (isTraefik(draft) || isDirect || !lacksVipLabel(moved)) continue;
+    if (isTraefik(draft.spec.image) || isDirect || !lacksVipLabel(moved)) continue;
     labels[`${prefix}lbswarm`] = 'true';
     plan.note('traefik-vip', [...draft.path, 'labels']);
   }

@@ -7,8 +7,12 @@ export const repositoryOf = (image: string): string =>
     .replace(/:[^:/]*$/, '')
     .replace(/^((index\.)?docker\.io\/)?(library\/)?/, '');
 
-/** Whether an image's name begins with a registry's address. */
-export const namesRegistry = (image: string): boolean => /^(?:[^/]*[.:][^/]*|localhost)\//.test(image);
+/** The address of a registry that an image's name begins with, if any. */
+export const registryOf = (image: string): string | undefined => /^([^/]*[.:][^/]*|localhost)\//.exec(image)?.[1];
+
+export const namesRegistry = (image: string): boolean => registryOf(image) !== undefined;
+
+export const isTraefik = (image = ''): boolean => /(^|\/)traefik$/.test(repositoryOf(image));
 
 /** The prefix of the labels with a Traefik's settings for a swarm. */
 export const swarmLabelPrefix = (image = ''): string =>

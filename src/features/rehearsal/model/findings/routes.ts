@@ -1,5 +1,5 @@
 import { isPlain } from '../../../../lab/script/guards.ts';
-import { lacksVipLabel, swarmLabelPrefix } from '../../../../lab/rules/workloads.ts';
+import { isTraefik, lacksVipLabel, swarmLabelPrefix } from '../../../../lab/rules/workloads.ts';
 import { say, text } from '../../../../i18n/text.ts';
 import { listOf, type Edit } from '../fixes/edit.ts';
 import { at, contentFor, perService, runningContent, servicesIn, type Context } from './context.ts';
@@ -38,7 +38,6 @@ const texts = {
   socket: text('Traefik의 Docker 소켓 마운트', "Traefik's mount of the Docker socket"),
 };
 
-const isTraefik = (image: string): boolean => /(^|\/)traefik([:@]|$)/.test(image);
 const isForTraefik = (label: string): boolean => /^traefik\./i.test(label);
 
 export const hasRoute = (labels: Readonly<Record<string, string>> = {}): boolean =>
@@ -101,7 +100,7 @@ export const staleTasks = perService((context, service, { image = '', deploy }) 
   const isRouted = hasRoute(deploy?.labels) && keys.some((key) => key.startsWith('traefik.http.'));
   if (!isReleased || !staysUp || !isRouted || isTraefik(image) || !lacksVipLabel(keys)) return [];
   if (deploy?.labels?.['traefik.enable'] === 'false' || deploy?.endpoint_mode === 'dnsrr') return [];
-  const proxy = servicesIn(context).find(([, each]) => isTraefik(each.image ?? ''))?.[1];
+  const proxy = servicesIn(context).find(([, each]) => isTraefik(each.image))?.[1];
   // Traefik refuses a mix of the two prefixes.
   const prefix = keys.map((key) => /^traefik\.(docker|swarm)\./.exec(key)?.[0]).find(Boolean);
   const label = `${prefix ?? swarmLabelPrefix(proxy?.image)}lbswarm`;
@@ -132,7 +131,7 @@ export const oldClients = perService((context, service, { image = '' }) => {
 function lacksOf(context: Context, service: string) {
   const { deploy, networks = {} } = contentFor(context, service);
   const has = (label: RegExp): boolean => Object.keys(deploy?.labels ?? {}).some((key) => label.test(key));
-  const proxies = servicesIn(context).filter(([, { image = '' }]) => isTraefik(image));
+  const proxies = servicesIn(context).filter(([, { image }]) => isTraefik(image));
   const isMet = {
     enable: has(/^traefik\.enable$/i),
     port: has(/^traefik\.(.*\.)?(port|url)$/i),

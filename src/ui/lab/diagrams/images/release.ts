@@ -1,5 +1,6 @@
 import type { Build, ImagesDetails, StoredBuild } from '../../../../lab/details/images.ts';
 import type { ServiceView } from '../../../../lab/index.ts';
+import { namesRegistry } from '../../../../lab/rules/workloads.ts';
 import type { imagesDiagramWords } from '../../../words/sections/images-diagram.ts';
 import type { Scene } from '../diagram.ts';
 import { eligibleServices } from '../focus.ts';
@@ -23,7 +24,7 @@ export interface Release {
 
 /** An image's repository and tag, without its registry and digest. */
 export const shortName = (image: string): string =>
-  image.replace(/@.*/, '').replace(/^(?:[^/]*[.:][^/]*|localhost)\//, '');
+  image.slice(namesRegistry(image) ? image.indexOf('/') + 1 : 0).replace(/@.*/, '');
 
 export const imageOf = ({ spec }: ServiceView): string => spec.TaskTemplate.ContainerSpec?.Image ?? '';
 
