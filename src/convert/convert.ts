@@ -2,20 +2,21 @@ import { say, type Text, type Values } from '../i18n/text.ts';
 import { withoutUnused } from '../lab/rules/compose-project.ts';
 import { withoutSecrets } from '../sharing/secrets/index.ts';
 import { projectIn, relative } from './folder.ts';
-import { labelCommands, networkCommands, outsideFile } from './output/commands.ts';
+import { labelCommands, networkCommands } from './output/commands.ts';
 import { guide } from './output/guide.ts';
+import { keptFile, outsideFile } from './output/overrides.ts';
 import { variablesFile } from './output/shell.ts';
 import { stackFile } from './output/stack-file.ts';
 import { Plan, swarmName, type Draft } from './plan.ts';
 import { fates, keysWith } from './rules/fates.ts';
-import { convertImage } from './rules/images.ts';
+import { builderOf, convertImage, pinnedImage } from './rules/images.ts';
 import { convertLifecycle, isOneOff } from './rules/lifecycle.ts';
 import { convertNetworks } from './rules/networks.ts';
 import { convertPorts } from './rules/ports.ts';
 import { convertSettings } from './rules/settings.ts';
 import { convertTraefik } from './rules/traefik.ts';
 import { decideUnsupported } from './rules/unsupported.ts';
-import { convertMounts } from './rules/volumes.ts';
+import { convertMounts, keepDataOutside } from './rules/volumes.ts';
 import type { Change, Conversion, Folder, Options, OutputFile, Refusal } from './types.ts';
 import { refusalWords } from './words/refusals.ts';
 
@@ -61,6 +62,10 @@ function applyRules(plan: Plan): void {
   for (const draft of plan.drafts.values())
     for (const rule of [convertImage, convertSettings, convertPorts, convertMounts, convertLifecycle])
       rule(plan, draft);
+  for (const name of plan.work.outside) {
+    keepDataOutside(plan, name);
+    if (builderOf(plan, name) === undefined) pinnedImage(plan, name);
+  }
   convertNetworks(plan);
   convertTraefik(plan);
   const servers = [...plan.drafts.values()].filter(({ isJob }) => !isJob);
@@ -126,6 +131,7 @@ export function convert(folder: Folder, given: Options = {}): Conversion | Refus
     '.converted',
     ...plan.files.flatMap(({ path, isPrivate }) => (isPrivate && !path.startsWith('secrets/') ? path : [])),
   ];
+  const kept = keptFile(plan);
   const ignoreFile = ignored.map((path) => `/${path}\n`).join('');
   return {
     ok: true,
@@ -136,6 +142,7 @@ export function convert(folder: Folder, given: Options = {}): Conversion | Refus
       file('variables.sh', variables.text, true),
       file('.gitignore', ignoreFile),
       ...(work.outside.size > 0 ? [file('outside.yml', outsideFile(plan))] : []),
+      ...(kept === undefined ? [] : [file('kept.yml', kept)]),
       ...plan.files,
     ],
     changes,

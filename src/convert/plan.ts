@@ -28,15 +28,15 @@ export type Store =
   | { readonly kind: 'volume'; readonly name: string }
   | { readonly kind: 'path'; readonly path: string }
   /** It has no name there, so its data has to be copied out of the container. */
-  | { readonly kind: 'unnamed'; readonly name: string; readonly service: string; readonly target: string };
+  | ({ readonly kind: 'unnamed' } & Readonly<Record<'key' | 'name' | 'service' | 'target', string>>);
 
 /** What DEPLOY.md has to do besides deploying. */
 interface Work {
   readonly builds: Map<string, string[]>;
   /** Commands that keep the result's folder out of a build's context. */
   readonly ignores: Set<string>;
-  /** The services whose tag names no version, by the variable that gets the image which they run today. */
-  readonly versions: Map<string, string>;
+  /** The services whose tag names no version, by the variable for the image that they run today. `image` uses it. */
+  readonly versions: Map<string, { readonly service: string; readonly image: string }>;
   readonly stores: Map<string, Store>;
   readonly networks: string[];
   /** Commands by the name of the secret or config that they create. */

@@ -1,10 +1,7 @@
-import { stringify } from 'yaml';
-import { quoted, shellWord } from '../../shell/shell-word.ts';
+import { shellWord } from '../../shell/shell-word.ts';
 import type { Plan } from '../plan.ts';
-import { unbuilt } from '../rules/data-folders.ts';
-import { databaseOf } from '../rules/databases.ts';
 import { isAwaited } from '../rules/lifecycle.ts';
-import { networkName } from '../rules/networks.ts';
+import { keptFile } from './overrides.ts';
 import { shellPath } from './shell.ts';
 
 /* The commands of DEPLOY.md. They run on a manager, in the result's folder. */
@@ -54,7 +51,16 @@ export const firstJobCommands = (plan: Plan): string[] =>
       : [],
   );
 
-/** `docker compose` for the original project. */
+/** Even with `--detach=false`, `docker stack rm` returns while the containers are still stopping. */
+export const removeCommands = ({ name }: Plan): string[] => [
+  `docker stack rm --detach=false ${name}`,
+  ...['ps', 'network ls'].map(
+    (list) =>
+      `(while docker ${list} -q --filter label=com.docker.stack.namespace=${name} | grep -q .; do sleep 1; done)`,
+  ),
+];
+
+/** `docker compose` for the original project, with the stack's volumes and versions. It needs the variables. */
 export function composeCommand(plan: Plan, ...more: readonly string[]): string {
   const { options, read, folder } = plan;
   return [
@@ -64,92 +70,7 @@ export function composeCommand(plan: Plan, ...more: readonly string[]): string {
       (file) => `--env-file ${shellPath(plan, file.startsWith('/') ? file : `${folder.directory}/${file}`)}`,
     ),
     ...(options.profiles ?? []).map((profile) => `--profile ${shellWord(profile)}`),
+    ...(keptFile(plan) === undefined ? [] : ['-f kept.yml']),
     ...more,
   ].join(' ');
-}
-
-/** An override with which the services that stay with Compose join the stack's networks. */
-export function outsideFile(plan: Plan): string {
-  const keys = Object.keys(plan.sections.networks).filter((key) => Object.hasOwn(plan.read.project.networks, key));
-  const entries = keys.map(
-    (key) =>
-      `  ${stringify(key).trim()}: !override\n    name: ${stringify(networkName(plan, key)).trim()}\n    external: true\n`,
-  );
-  return `networks:${entries.length > 0 ? '\n' : ' {}\n'}${entries.join('')}`;
-}
-
-/** @param isRemote whether the Compose app runs on another server */
-export function dataCommands(plan: Plan, isRemote: boolean) {
-  const { name: project, services } = plan.read.project;
-  const old = isRemote ? 'docker -H "ssh://${OLD_SERVER:?}"' : 'docker';
-  const ofProject = `--filter label=com.docker.compose.project=${project}`;
-  const container = (service: string): string =>
-    `"$(${old} ps -aq ${ofProject} --filter label=com.docker.compose.service=${service} | head -n 1)"`;
-  const database = (service: string) => databaseOf(unbuilt(plan, services[service] ?? {}).spec);
-  const databases = [...plan.drafts.keys()].flatMap((service) => {
-    const { dump, restore } = database(service) ?? {};
-    return dump && restore ? { service, dump, restore, file: `backups/${service}.dump` } : [];
-  });
-  const pack = (source: string): string => `${old} run --rm -v ${source}:/from:ro alpine tar -cf - -C /from .`;
-  const unpack = (target: string): string => `docker run --rm -i -v ${target}:/to alpine tar -xpf - -C /to`;
-  const stores = [...plan.work.stores.values()];
-  const copies = stores.flatMap((store) => {
-    if (store.kind === 'unnamed') {
-      const inside = shellWord(`${store.name}:/to/${store.target.replace(/.*\//, '')}`);
-      return `${old} cp ${container(store.service)}:${shellWord(store.target)} - |\n  docker run --rm -i -v ${inside} alpine tar -xpf - -C /to`;
-    }
-    if (!isRemote) return [];
-    if (store.kind === 'volume')
-      return `${old} volume inspect ${shellWord(store.name)} >/dev/null &&\n${pack(shellWord(store.name))} |\n  ${unpack(shellWord(store.name))}`;
-    const [parent, name] = [
-      shellPath(plan, store.path.replace(/\/[^/]*$/, '') || '/'),
-      shellWord(`./${store.path.replace(/.*\//, '')}`),
-    ];
-    return `${pack(parent).slice(0, -1)}${name} |\n  ${unpack(parent)}`;
-  });
-  const clients = [...plan.drafts.keys()].flatMap((service) =>
-    database(service) ? [] : `${plan.name}_${plan.serviceName(service)}`,
-  );
-  const task = (service: string): string =>
-    `"$(docker ps -q --filter label=com.docker.swarm.service.name=${plan.name}_${plan.serviceName(service)} | head -n 1)"`;
-  const canRestore = databases.flatMap(({ service, file }) => [`ls ${file}`, `docker exec ${task(service)} true`]);
-  const restores = databases.map(
-    ({ service, restore, file }) => `docker exec -i ${task(service)} \\\n  sh -c ${quoted(restore)} < ${file}`,
-  );
-  // A database can't be replaced while a client is connected.
-  const stopClients = clients.length > 0 ? [`docker service rm ${clients.join(' ')}`, 'sleep 15'] : [];
-  return {
-    versions: [...plan.work.versions].flatMap(([variable, service]) =>
-      chain([
-        `image=$(${old} inspect --format '{{.Image}}' ${container(service)})`,
-        `image=$(${old} image inspect --format '{{index .RepoDigests 0}}' "$image")`,
-        `echo "export ${variable}=$image" >> versions.sh`,
-      ]),
-    ),
-    dumps:
-      databases.length === 0
-        ? []
-        : chain([
-            'mkdir -p -m 700 backups',
-            ...databases.flatMap(({ service, dump, file }) => [
-              `${old} exec ${container(service)} \\\n  sh -c ${quoted(dump)} > ${file}.new`,
-              `mv ${file}.new ${file}`,
-            ]),
-          ]),
-    restores: restores.length > 0 ? chain([...canRestore, ...stopClients, ...restores, load, deployCommand(plan)]) : [],
-    checks: isRemote
-      ? []
-      : stores.flatMap((store) =>
-          store.kind === 'volume' ? `docker volume inspect --format '{{.Name}}' ${shellWord(store.name)}` : [],
-        ),
-    // Removing the containers keeps them from starting again after a reboot, and frees the networks' names.
-    cutover: chain([
-      ...(copies.length > 0 ? ['set -o pipefail', `${old} compose -p ${project} stop`, ...copies] : []),
-      `${old} compose -p ${project} down`,
-    ]),
-    // Compose creates a missing source as a folder, but Swarm rejects the task.
-    folders: stores.flatMap((store) =>
-      store.kind === 'path' ? `[ -e ${shellPath(plan, store.path)} ] || mkdir -p ${shellPath(plan, store.path)}` : [],
-    ),
-  };
 }

@@ -9,13 +9,14 @@ import {
   buildCommands,
   chain,
   composeCommand,
-  dataCommands,
   deployCommand,
   firstJobCommands,
   labelCommands,
   load,
   networkCommands,
+  removeCommands,
 } from './commands.ts';
+import { dataCommands } from './data-commands.ts';
 import { headline } from './list.ts';
 
 export interface Route {
@@ -85,14 +86,17 @@ export function guide(plan: Plan, changes: readonly Change[], { isCopied, isRemo
       step(words.checkVolumes, data.checks),
       step(words.versions, data.versions),
       step(words.dump, data.dumps),
-      step(words.cutover, data.cutover),
+      step(data.hasCopies ? words.cutoverWithCopies : words.cutover, data.cutover),
       step(words.folders, data.folders),
     ),
     ...section(
       words.deploy,
       step(words.networks, networkCommands(plan)),
       step(words.deployStack, deploy.length > 0 ? chain([load, ...deploy]) : []),
-      step(words.outside, outside ? [composeCommand(plan, '-f outside.yml up -d --no-deps', outside)] : []),
+      step(
+        words.outside,
+        outside ? chain([load, composeCommand(plan, '-f outside.yml up -d --no-deps', outside)]) : [],
+      ),
     ),
     ...section(
       words.check,
@@ -122,6 +126,7 @@ export function guide(plan: Plan, changes: readonly Change[], { isCopied, isRemo
             ]),
           )
         : step(words.releaseFile, deploy.length > 0 ? chain([load, ...deploy]) : []),
+      firstJobCommands(plan).length > 0 ? [text(words.failedJob)] : [],
       listOf(
         words.beforeRelease,
         changes.filter(({ kind }) => kind === 'needs-health-check' || kind === 'stop-first' || kind === 'job'),
@@ -135,18 +140,8 @@ export function guide(plan: Plan, changes: readonly Change[], { isCopied, isRemo
         : step(words.previousFile, deploy.length > 0 ? chain([load, ...deploy]) : []),
       step(words.restore, data.restores),
       step(
-        isRemote || [...work.stores.values()].some(({ kind }) => kind === 'unnamed')
-          ? words.backWithCopies
-          : words.back,
-        chain([
-          `docker stack rm --detach=false ${name}`,
-          ...(isRemote
-            ? []
-            : [
-                `(while docker network ls -q --filter label=com.docker.stack.namespace=${name} | grep -q .; do sleep 1; done)`,
-                composeCommand(plan, 'up -d'),
-              ]),
-        ]),
+        isRemote ? words.backOnNewServer : words.back,
+        chain([load, ...removeCommands(plan), composeCommand(plan, 'up -d')]),
       ),
     ),
   ];

@@ -21,7 +21,11 @@ const stateFolder = /letsencrypt|acme|certs?\b|ssl|pihole|dnsmasq|gitlab|wiregua
 const code =
   /^(package\.json|manage\.py|requirements\.txt|pyproject\.toml|go\.mod|Gemfile|composer\.json|Cargo\.toml|pom\.xml)$|\.(py|php|rb|go|rs|java|cs|[jt]sx?|vue)$/;
 
-/** The paths of the project that any service may write to. */
+/** Whether a path is part of the server's system, so that it doesn't move with the app. */
+export const isOfHost = ({ folder, read }: Plan, source: string): boolean =>
+  !isInProject(folder, read, source) && (ofSystem.test(source) || onEveryNode.test(source));
+
+/** Whether another service may write to a path. */
 const isSharedForWriting = (plan: Plan, { name }: Draft, source: string): boolean =>
   Object.entries(plan.read.project.services).some(
     ([other, { volumes = [] }]) =>
@@ -65,7 +69,7 @@ export function convertBind(plan: Plan, draft: Draft, mount: Mount, at: Path): b
   const stay = (): false => {
     keep(plan, draft, mount, at);
     draft.constraints.add(plan.pin);
-    if (!isOwn && ofSystem.test(source)) return false;
+    if (isOfHost(plan, source)) return false;
     plan.work.stores.set(source, { kind: 'path', path: source });
     draft.needsOneWriter ||= !isReadOnly && needsOneWriter(source, target);
     return false;

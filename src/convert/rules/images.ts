@@ -117,27 +117,37 @@ function addBuild(plan: Plan, service: string): string {
   return image;
 }
 
+/** The service that builds a service's image, if any does. */
+export function builderOf({ read: { project } }: Plan, service: string): string | undefined {
+  const { build, image } = project.services[service] ?? {};
+  return build
+    ? service
+    : Object.entries(project.services).find(([, other]) => other.build && other.image === image)?.[0];
+}
+
 const architectures: Readonly<Record<string, string>> = { amd64: 'x86_64', x86_64: 'x86_64', arm64: 'aarch64' };
 
 /** Swarm pulls a tag anew, and a newer version may not open the app's data, or may migrate it for good. */
-function pulledImage(plan: Plan, { name, spec, path }: Draft): string {
-  const { image = '' } = spec;
-  const at = [...path, 'image'];
+export function pinnedImage(plan: Plan, service: string): string | undefined {
+  const spec = plan.read.project.services[service] ?? {};
+  const { image } = spec;
   const reachesData =
     spec.volumes?.some(({ type }) => type === 'volume') || Object.values(plan.read.project.services).some(databaseOf);
-  if (!reachesData || /@|:[^:/]*\d[^:/]*$/.test(image.replace(/alpine[\d.]+/, ''))) return plan.text(at, image);
-  const variable = `STACK_IMAGE_${name.replace(/\W/g, '_').toUpperCase()}`;
-  plan.work.versions.set(variable, name);
-  plan.note('image-version', at, { values: { image } });
-  return `\${${variable}:-${image}}`;
+  if (!image || !reachesData || /@|:[^:/]*\d[^:/]*$/.test(image.replace(/alpine[\d.]+/, ''))) return undefined;
+  const variable = `STACK_IMAGE_${service.replace(/\W/g, '_').toUpperCase()}`;
+  const pinned = `\${${variable}:-${image}}`;
+  plan.work.versions.set(variable, { service, image: pinned });
+  plan.note('image-version', ['services', service, 'image'], { values: { image } });
+  return pinned;
 }
 
 export function convertImage(plan: Plan, draft: Draft): void {
   const { name, spec, path, out, constraints } = draft;
-  const builder = spec.build
-    ? name
-    : Object.entries(plan.read.project.services).find(([, other]) => other.build && other.image === spec.image)?.[0];
-  out['image'] = builder === undefined ? pulledImage(plan, draft) : addBuild(plan, builder);
+  const builder = builderOf(plan, name);
+  out['image'] =
+    builder === undefined
+      ? (pinnedImage(plan, name) ?? plan.text([...path, 'image'], spec.image ?? ''))
+      : addBuild(plan, builder);
   if (builder !== undefined)
     plan.note('build', [...path, spec.build ? 'build' : 'image'], { values: { image: String(out['image']) } });
   for (const key of keysWith('dropped', fates.build, spec.build))

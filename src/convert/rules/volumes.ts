@@ -1,12 +1,14 @@
-import type { Mount, Path } from '../../lab/rules/compose-project.ts';
+import type { ComposeProject, Mount, Path } from '../../lab/rules/compose-project.ts';
 import { isWithin, needsOneWriter } from '../../lab/rules/workloads.ts';
 import { isInProject, isWindowsPath } from '../folder.ts';
 import { append, mapAt, swarmName, type Draft, type Fields, type Plan } from '../plan.ts';
 import { escaped } from '../variables.ts';
-import { convertBind } from './binds.ts';
+import { convertBind, isOfHost } from './binds.ts';
 import { dataFoldersOf } from './data-folders.ts';
 import { convertPayloads } from './payloads.ts';
 import { copied } from './settings.ts';
+
+type Volume = ComposeProject['volumes'][string];
 
 /** A mount, with its place and the service that declares it. */
 interface Placed {
@@ -42,34 +44,59 @@ function mountsOf(plan: Plan, owner: string): Placed[] {
   return [...all, ...bare.map((target): Placed => ({ mount: { type: 'volume', target }, at, owner }))];
 }
 
-function declare(plan: Plan, key: string): 'local' | 'shared' {
-  const volume = plan.read.project.volumes[key];
-  if (!volume) return 'local';
-  const { driver = 'local', driver_opts: options = {} } = volume;
+/** The folder that a volume stands for, if it's only a bind mount with a name. */
+const boundFolder = ({ driver_opts: options = {} }: Volume): string | undefined =>
+  options['device']?.startsWith('/') && /\bbind\b/.test(options['o'] ?? '') ? options['device'] : undefined;
+
+/** A plugin's volume may well be local too. */
+const isOnNetwork = ({ driver = 'local', driver_opts: options = {} }: Volume): boolean =>
+  driver === 'local' && /^(nfs4?|cifs|smb3?|ceph|glusterfs)$/.test(options['type'] ?? '');
+
+/** Notes that the old server has a volume's data, and returns the volume. An unnamed one gets a key and a name. */
+function storeOf(plan: Plan, owner: string, { source, target = '' }: Mount): { key: string; volume: Volume } {
+  const { volumes } = plan.read.project;
+  if (source !== undefined) {
+    const volume = volumes[source] ?? { name: `${plan.name}_${source}` };
+    const path = boundFolder(volume);
+    if (!isOnNetwork(volume))
+      plan.work.stores.set(volume.name, path ? { kind: 'path', path } : { kind: 'volume', name: volume.name });
+    return { key: source, volume };
+  }
+  let key = swarmName(`${owner}${target}`);
+  while (Object.hasOwn(volumes, key)) key += '-2';
+  const name = `${plan.name}_${key}`;
+  plan.work.stores.set(name, { kind: 'unnamed', key, name, service: owner, target });
+  return { key, volume: { name } };
+}
+
+/** A service that stays with Compose gets a new container too, maybe on a new server. */
+export function keepDataOutside(plan: Plan, service: string): void {
+  for (const { mount, owner = service } of mountsOf(plan, service)) {
+    const { type, source = '', target = '' } = mount;
+    if (type === 'volume' && (source || !target.endsWith('/node_modules'))) storeOf(plan, owner, mount);
+    else if (type === 'bind' && !isOfHost(plan, source) && !isWindowsPath(source))
+      plan.work.stores.set(source, { kind: 'path', path: source });
+  }
+}
+
+function declare(plan: Plan, key: string, volume: Volume): void {
   const at = ['volumes', key];
-  const isBound = options['device']?.startsWith('/') && /\bbind\b/.test(options['o'] ?? '');
-  const out = copied(plan, at, isBound ? { ...volume, driver_opts: { ...options, device: '' } } : volume) as Fields;
-  if (isBound)
-    mapAt(out, 'driver_opts')['device'] = plan.hostText([...at, 'driver_opts', 'device'], options['device']!);
+  const path = boundFolder(volume);
+  const out = copied(
+    plan,
+    at,
+    path ? { ...volume, driver_opts: { ...volume.driver_opts, device: '' } } : volume,
+  ) as Fields;
+  if (path) mapAt(out, 'driver_opts')['device'] = plan.hostText([...at, 'driver_opts', 'device'], path);
   plan.sections.volumes[key] = volume.external ? { name: out['name'], external: true } : out;
-  // A plugin may well be local too.
-  if (driver === 'local' && /^(nfs4?|cifs|smb3?|ceph|glusterfs)$/.test(options['type'] ?? '')) return 'shared';
-  plan.work.stores.set(
-    volume.name,
-    isBound ? { kind: 'path', path: options['device']! } : { kind: 'volume', name: volume.name },
-  );
-  return 'local';
 }
 
 function convertVolume(plan: Plan, draft: Draft, { mount, at, owner = draft.name }: Placed): void {
   const { target = '', read_only: isReadOnly = false, volume } = mount;
-  const key = mount.source ?? swarmName(`${owner}${target}`);
-  const name = plan.read.project.volumes[key]?.name ?? `${plan.name}_${key}`;
-  const isShared = mount.source !== undefined && declare(plan, key) === 'shared';
-  if (mount.source === undefined) {
-    plan.sections.volumes[key] = { name };
-    plan.work.stores.set(name, { kind: 'unnamed', name, service: owner, target });
-  }
+  const { key, volume: declared } = storeOf(plan, owner, mount);
+  const { name } = declared;
+  const isShared = isOnNetwork(declared);
+  declare(plan, key, declared);
   const written = plan.text([...at, 'target'], target, { isLast: true });
   append(
     draft.out,

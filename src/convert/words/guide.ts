@@ -23,7 +23,7 @@ export const guideWords = {
   prepare: text('1. 노드 준비', '1. Prepare the nodes'),
   init: text(
     '이 서버를 매니저로 만들고, 출력된 `docker swarm join` 명령을 다른 서버에서 실행하세요. 서버가 3대 이상이면 2대는 매니저로, 나머지는 워커로 참가시키세요. 그래야 한 대가 꺼져도 스웜이 유지돼요. 2377/tcp, 7946/tcp, 7946/udp, 4789/udp 포트는 노드끼리만 열어 두세요.',
-    'Make this server a manager, and join the others with the commands that it prints. If you have three servers or more, join two as managers, so that the swarm outlives any one of them. The rest are workers. Open ports 2377/tcp, 7946/tcp, 7946/udp and 4789/udp between the nodes, and to nobody else.',
+    'Make this server a manager, and join the others with the commands that it prints. If you have three servers or more, join two as managers, so that the swarm survives the loss of any one. The rest are workers. Open ports 2377/tcp, 7946/tcp, 7946/udp and 4789/udp between the nodes only.',
   ),
   label: text(
     '데이터가 있는 노드라는 라벨을 이 노드에만 붙이세요. 고정된 서비스는 여기서만 실행돼요.',
@@ -68,8 +68,12 @@ export const guideWords = {
     "Back up the databases while they're still running. Step 8 can restore these dumps.",
   ),
   cutover: text(
-    'Compose 앱을 내리세요. 볼륨은 남아요. 복사할 데이터는 앱이 멈춘 뒤에 복사하니 빠지는 것이 없어요. Compose로 띄운 적이 없다면 건너뛰세요.',
-    'Take the Compose app down, which keeps its volumes. Any data that has to be copied is copied after the app stops, so no write is lost. Skip this if it never ran under Compose.',
+    'Compose 앱을 내리세요. 볼륨은 남아요. Compose로 띄운 적이 없다면 건너뛰세요.',
+    'Take the Compose app down, which keeps its volumes. Skip this if it never ran under Compose.',
+  ),
+  cutoverWithCopies: text(
+    'Compose 앱을 멈추고, 데이터를 복사한 뒤 앱을 내리세요. Compose로 띄운 적이 없다면 건너뛰세요. 새 데이터를 덮어쓰지 않도록, 앱이 이미 내려갔거나 복사할 볼륨이 여기 있으면 아무것도 하지 않아요. 복사에 실패해서 남은 볼륨이라면 `docker volume rm`으로 지우고 다시 실행하세요. 지금 쓰는 데이터가 든 볼륨이라면 마지막 줄만 실행하세요.',
+    'Stop the Compose app, copy its data, and take it down. Skip this if it never ran under Compose. To protect newer data, these commands do nothing if the app is already down, or if a volume that they would fill already exists. If a failed copy left that volume behind, remove it with `docker volume rm` and try again. If it has your current data, run only the last line.',
   ),
   folders: text(
     'Compose와 달리 Swarm은 마운트할 폴더를 만들어 주지 않아요.',
@@ -96,13 +100,17 @@ export const guideWords = {
     '코드를 고친 뒤 새 태그로 빌드해서 배포하고, 6단계처럼 확인하세요.',
     'After a change to the code, build and deploy it under a new tag. Then check it as in step 6.',
   ),
+  failedJob: text(
+    '마이그레이션이 실패하면 명령이 끝나지 않고 기다리고, 앱은 이전 버전으로 계속 돌아요. Ctrl-C로 멈추고 6단계처럼 잡의 로그를 확인하세요.',
+    "If a migration fails, the command keeps waiting and the old version keeps running. Press Ctrl-C, and read the job's log as in step 6.",
+  ),
   releaseFile: text(
     '`stack.yml`을 커밋해 두고, 이미지 태그나 `configs/`의 파일을 고친 뒤 다시 배포하세요.',
     "Commit `stack.yml`. Then change an image's tag or a file in `configs/`, and deploy again.",
   ),
   beforeRelease: text(
     '변환한 그대로의 `stack.yml`에서는 다음을 주의하세요.',
-    "Unless you've changed it in `stack.yml` since the conversion:",
+    'With `stack.yml` as it was converted, keep this in mind:',
   ),
   graceful: text(
     '요청을 하나도 잃지 않으려면 앱이 SIGTERM을 받았을 때 처리 중인 요청을 끝내야 해요. 잠시 두 버전이 함께 돌기 때문에 스키마도 양쪽에 맞아야 하고요.',
@@ -119,14 +127,14 @@ export const guideWords = {
   ),
   restore: text(
     '**데이터가 손상됐을 때만** 4단계의 백업을 복원하세요. 데이터베이스가 실행 중이어야 해요. 그동안 앱은 멈추고, 백업한 뒤에 쓴 내용은 사라져요. 접속에 쓴 사용자가 이미 있다는 오류는 무시해도 돼요.',
-    '**Only if the data is damaged,** restore the backups from step 4. The databases have to be running. The app is down meanwhile, and whatever was written since the backup is lost. Ignore errors about the current user, who already exists.',
+    '**Only if the data is damaged,** restore the backups from step 4. The databases have to be running. The app is down meanwhile, and whatever was written since the backup is lost. Ignore any error about dropping or creating the current user.',
   ),
   back: text(
     '**스웜을 그만 쓰려면** 스택을 지우고 Compose로 다시 띄우세요. 데이터는 그대로예요.',
     '**To give up on the swarm,** remove the stack and start Compose again. It finds the same data.',
   ),
-  backWithCopies: text(
-    '**스웜을 그만 쓰려면** 스택을 지우고 기존 서버에서 Compose로 다시 띄우세요. 4단계에서 복사한 데이터는 스택의 볼륨에 남으니, 필요하면 다시 복사해 와야 해요.',
-    "**To give up on the swarm,** remove the stack and start Compose again on the old server. The data that step 4 copied stays in the stack's volumes, so copy it back if you need it.",
+  backOnNewServer: text(
+    '**스웜을 그만 쓰려면** 스택을 지우고 이 서버에서 Compose로 띄우세요. 최신 데이터는 여기에 있으니 기존 서버에서 다시 띄우지 마세요.',
+    "**To give up on the swarm,** remove the stack and start Compose on this server. Don't start it on the old one, because the current data is here.",
   ),
 };

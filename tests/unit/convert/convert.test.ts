@@ -210,3 +210,27 @@ it('links every change to a step that exists', () => {
   );
   expect(Object.values(changeWords).flatMap(({ lesson }) => (steps.includes(lesson) ? [] : lesson))).toEqual([]);
 });
+
+it.each([
+  ['# requirepass foobared\n# requirepass is not compatible with aclfile\nport 6379', 'configs'],
+  [';password = changeme\n// url: postgres://user:your_password@host/db\nport = 80', 'configs'],
+  ['# requirepass foobared\nrequirepass foobared', 'secrets'],
+  ['# requirepass sunshine\nport 6379', 'secrets'],
+  ['# password: Zx9-horse-42 until March\nport: 80', 'secrets'],
+  ['# password = changeme, was tr0ub4dor-3', 'secrets'],
+])('tells a commented-out example from a password: %j', (settings, kind) => {
+  const { files } = converted({
+    'compose.yaml':
+      'services: { a: { image: "a:1", environment: [TOKEN=tr0ub4dor-3], volumes: ["./a.conf:/etc/a.conf"] } }',
+    'a.conf': settings,
+  });
+  expect(files.map(({ path }) => path)).toContain(`${kind}/a-conf`);
+});
+
+it("doesn't put unnamed data into a volume that happens to have its name", () => {
+  const { stack } = converted(`services:
+  cache: { image: "redis:7" }
+  app: { image: "app:1", volumes: ["cache-data:/cache"] }
+volumes: { cache-data: }`);
+  expect(stack.services['cache']?.['volumes']).toEqual(['cache-data-2:/data']);
+});

@@ -3,19 +3,22 @@ import { mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { parse } from 'yaml';
 import { converted, shop } from './project.ts';
 
-const { files, file } = converted(shop);
-const blocks = [...file('DEPLOY.md').matchAll(/```sh\n([^`]*)```/g)].map(([, block]) => block!);
-
 /** The result's folder, in which blocks of DEPLOY.md run with a shell function for Docker. */
-function server() {
+function server(...project: Parameters<typeof converted>) {
+  const { files, file } = converted(...project);
+  const blocks = [...file('DEPLOY.md').matchAll(/```sh\n([^`]*)```/g)].map(([, block]) => block!);
   const folder = mkdtempDisposableSync(join(tmpdir(), 'guide-'));
   const unpack = (): void => {
     for (const { path, content } of files) if (!path.includes('/')) writeFileSync(join(folder.path, path), content);
   };
   const bash = (script: string, docker = ':'): string =>
-    spawnSync('bash', ['-c', `docker() { ${docker}; }\n${script}`], { cwd: folder.path, encoding: 'utf8' }).stdout;
+    spawnSync('bash', ['-c', `OLD_SERVER=old; docker() { ${docker}; }\n${script}`], {
+      cwd: folder.path,
+      encoding: 'utf8',
+    }).stdout;
   unpack();
   return {
     ...folder,
@@ -25,19 +28,20 @@ function server() {
         blocks.find((block) => block.includes(part))!,
         docker,
       ),
+    read: (path: string) => readFileSync(join(folder.path, path), 'utf8'),
     variable: (name: string) => bash(`. ./variables.sh 2>/dev/null; printf %s "$${name}"`),
   };
 }
 
 it('keeps the last backup if the next one fails', () => {
-  using at = server();
+  using at = server(shop);
   at.run('pg_dumpall', 'echo orders');
   at.run('pg_dumpall', 'return 1');
-  expect(readFileSync(join(at.path, 'backups/db.dump'), 'utf8')).toBe('orders\n');
+  expect(at.read('backups/db.dump')).toBe('orders\n');
 });
 
 it("leaves the app running if there's nothing to restore, or no database to restore it to", () => {
-  using at = server();
+  using at = server(shop);
   expect(at.run('psql -q', 'echo "$1 $2"; [ "$2" != rm ]')).not.toContain('service rm');
   at.run('pg_dumpall', 'echo orders');
   expect(at.run('psql -q', 'echo "$1 $2"; [ "$1" = ps ]')).not.toContain('service rm');
@@ -45,7 +49,7 @@ it("leaves the app running if there's nothing to restore, or no database to rest
 });
 
 it("keeps the release and the database's version when a newer result is unpacked over it", () => {
-  using at = server();
+  using at = server(shop);
   at.run('STACK_IMAGE_DB', 'echo postgres@sha256:16');
   at.run('date +');
   at.unpack();
@@ -55,4 +59,82 @@ it("keeps the release and the database's version when a newer result is unpacked
   ]);
   at.run('cp previous-release.txt');
   expect(at.variable('STACK_RELEASE')).toBe('1');
+});
+
+const moved = { choices: { data: 'move' } };
+const withData = `services:
+  app: { image: "app:1", volumes: ["./uploads:/uploads"] }
+  db: { image: postgres, volumes: ["data:/var/lib/postgresql"] }
+  cache: { image: "redis:7" }
+volumes: { data: }`;
+
+/** A Docker that logs its calls. The old server has its volumes and a container, and this one has no volume. */
+const logging = (more = ''): string =>
+  `echo "$*" >> calls; case "$*" in ${more} *' ps '*|ps*) echo app;; 'volume inspect'*) return 1;; esac`;
+
+it('takes data from the container of a service, and not from one that `compose run` left behind', () => {
+  using at = server(shop);
+  at.run('pg_dumpall', 'case "$*" in ps*oneoff=False*) echo own;; ps*) echo leftover; echo own;; *) echo "$2";; esac');
+  expect(at.read('backups/db.dump')).toBe('own\n');
+});
+
+it.each([
+  ['a job', 'migrate: { build: . }'],
+  ['a client', 'backup: { build: ., restart: always, depends_on: [db] }'],
+])("doesn't take %s that is built on a database's image for a database", (_, service) => {
+  const { file } = converted({
+    'compose.yaml': `services: { db: { image: "postgres:16" }, ${service} }`,
+    Dockerfile: 'FROM postgres:16\nCMD ["/run.sh"]',
+  });
+  expect(new Set(file('DEPLOY.md').match(/\w+\.dump/g))).toEqual(new Set(['db.dump']));
+});
+
+it.each([
+  ['nothing is in the way', '', true],
+  ['a volume is here already', "'volume inspect'*shop_data) ;;", false],
+  ['the app has moved already', "*' ps '*) ;;", false],
+])('only copies data where it overwrites none: %s', (_, answers, isCopied) => {
+  using at = server(withData, moved);
+  at.run('compose -p shop stop', logging(answers));
+  expect(['shop stop', 'tar -xpf', 'shop down'].map((part) => at.read('calls').includes(part))).toEqual(
+    Array(3).fill(isCopied),
+  );
+});
+
+it.each([{}, moved])("goes back to Compose with the stack's data and versions: %j", (options) => {
+  const { file } = converted(withData, options);
+  expect(parse(file('kept.yml'))).toEqual({
+    services: { cache: { volumes: ['cache-data:/data'] }, db: { image: '${STACK_IMAGE_DB:-postgres}' } },
+    volumes: { 'cache-data': { name: 'shop_cache-data' } },
+  });
+  using at = server(withData, options);
+  at.run('stack rm', 'echo "$STACK_NAME $*" >> calls');
+  expect(at.read('calls')).toMatch(/^shop compose .* -f kept.yml up -d$/m);
+});
+
+it('moves the data of a service that stays with Compose too', () => {
+  const { file } = converted(
+    `services:
+  app: { image: "app:1" }
+  db: { image: "mysql:8", privileged: true, volumes: ["dumps:/dumps", "/srv/import:/import", "/dev:/dev"] }
+volumes: { dumps: }`,
+    { choices: { 'db.unsupported': 'outside', data: 'move' } },
+  );
+  expect(file('DEPLOY.md').match(/(?<=-i -v )[^:]+/g)).toEqual(['shop_dumps', '/srv', 'shop_db-var-lib-mysql']);
+  expect(file('DEPLOY.md')).toContain('-f kept.yml -f outside.yml up -d --no-deps db');
+  expect(file('kept.yml')).toContain('db-var-lib-mysql:/var/lib/mysql');
+});
+
+it.each([
+  ['team', 'docker login\n'],
+  ['localhost/team', 'docker login localhost\n'],
+  ['registry.example:5000', 'docker login registry.example:5000\n'],
+])('logs in to the registry of %s', (registry, command) => {
+  expect(converted(shop, { registry }).file('DEPLOY.md')).toContain(command);
+});
+
+it("starts Compose only when the stack's containers have let go of the data", () => {
+  using at = server(shop);
+  at.run('stack rm', '[ "$1" != ps ] || [ -e seen ] || { touch seen; echo db; }; echo "$1" >> calls');
+  expect(at.read('calls')).toMatch(/^ps$[^]*^ps$[^]*^compose$/m);
 });

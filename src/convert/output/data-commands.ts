@@ -1,0 +1,129 @@
+import { quoted, shellWord } from '../../shell/shell-word.ts';
+import type { Plan, Store } from '../plan.ts';
+import { unbuilt } from '../rules/data-folders.ts';
+import { databaseOf } from '../rules/databases.ts';
+import { chain, deployCommand, load } from './commands.ts';
+import { shellPath } from './shell.ts';
+
+/* The commands of DEPLOY.md that back up, move and restore the data. */
+
+/** Docker on the server that runs the Compose app. */
+interface OldServer {
+  readonly docker: string;
+  /** A command that lists the app's containers. */
+  readonly containers: string;
+  /** A word with the ID of a service's container. */
+  container(service: string): string;
+}
+
+function oldServer(plan: Plan, isRemote: boolean): OldServer {
+  const docker = isRemote ? 'docker -H "ssh://${OLD_SERVER:?}"' : 'docker';
+  const filter = (label: string): string => `--filter label=com.docker.compose.${label}`;
+  // A container that `docker compose run` has left behind has the service's label too, but not its data.
+  const containers = `${docker} ps -aq ${filter(`project=${plan.read.project.name}`)} ${filter('oneoff=False')}`;
+  const container = (service: string): string => `"$(${containers} ${filter(`service=${service}`)} | head -n 1)"`;
+  return { docker, containers, container };
+}
+
+/** The database that a service runs. A migration or a backup script is often built on a database's image too. */
+function databaseIn(plan: Plan, service: string) {
+  const { services } = plan.read.project;
+  const imageOf = (name: string) => databaseOf(unbuilt(plan, services[name] ?? {}).spec);
+  const { build, depends_on: needed = {} } = services[service] ?? {};
+  const own = imageOf(service);
+  const isClient = build && Object.keys(needed).some((other) => imageOf(other) === own);
+  return plan.drafts.get(service)?.isJob || isClient ? undefined : own;
+}
+
+function backupCommands(plan: Plan, old: OldServer): { dumps: string[]; restores: string[] } {
+  const services = [...plan.drafts.keys()];
+  const databases = services.flatMap((service) => {
+    const { dump, restore } = databaseIn(plan, service) ?? {};
+    return dump && restore ? { service, dump, restore, file: `backups/${service}.dump` } : [];
+  });
+  if (databases.length === 0) return { dumps: [], restores: [] };
+  const inStack = (service: string): string => `${plan.name}_${plan.serviceName(service)}`;
+  const task = (service: string): string =>
+    `"$(docker ps -q --filter label=com.docker.swarm.service.name=${inStack(service)} | head -n 1)"`;
+  const clients = services.filter((service) => !databaseIn(plan, service)).map(inStack);
+  return {
+    dumps: chain([
+      'mkdir -p -m 700 backups',
+      ...databases.flatMap(({ service, dump, file }) => [
+        `${old.docker} exec ${old.container(service)} \\\n  sh -c ${quoted(dump)} > ${file}.new`,
+        `mv ${file}.new ${file}`,
+      ]),
+    ]),
+    restores: chain([
+      ...databases.flatMap(({ service, file }) => [`ls ${file}`, `docker exec ${task(service)} true`]),
+      // A database can't be replaced while a client is connected.
+      ...(clients.length > 0 ? [`docker service rm ${clients.join(' ')}`, 'sleep 15'] : []),
+      ...databases.map(
+        ({ service, restore, file }) => `docker exec -i ${task(service)} \\\n  sh -c ${quoted(restore)} < ${file}`,
+      ),
+      load,
+      deployCommand(plan),
+    ]),
+  };
+}
+
+function copyCommand(plan: Plan, old: OldServer, store: Store): string {
+  const lastOf = (path: string): string => path.replace(/.*\//, '');
+  const unpack = (mount: string): string => `docker run --rm -i -v ${mount} alpine tar -xpf - -C /to`;
+  const copy = (source: string, entry: string): string =>
+    `${old.docker} run --rm -v ${source}:/from:ro alpine tar -cf - -C /from ${entry} |\n  ${unpack(`${source}:/to`)}`;
+  switch (store.kind) {
+    case 'unnamed': {
+      const mount = shellWord(`${store.name}:/to/${lastOf(store.target)}`);
+      return `${old.docker} cp ${old.container(store.service)}:${shellWord(store.target)} - |\n  ${unpack(mount)}`;
+    }
+    case 'volume':
+      return `${old.docker} volume inspect ${shellWord(store.name)} >/dev/null &&\n${copy(shellWord(store.name), '.')}`;
+    case 'path':
+      // It may be a file, so the folder above is mounted.
+      return copy(shellPath(plan, store.path.replace(/\/[^/]*$/, '') || '/'), shellWord(`./${lastOf(store.path)}`));
+  }
+}
+
+/** Removing the containers keeps them from starting again after a reboot, and frees the networks' names. */
+function cutoverCommands(plan: Plan, old: OldServer, copied: readonly Store[]): string[] {
+  const compose = `${old.docker} compose -p ${plan.read.project.name}`;
+  if (copied.length === 0) return [`${compose} down`];
+  // Pasted a second time, the copies would put old files over those that the stack has written since.
+  const guards = [
+    `${old.containers} | grep .`,
+    ...copied.flatMap((store) =>
+      store.kind === 'path'
+        ? []
+        : `! docker volume inspect --format '{{.Name}} already exists' ${shellWord(store.name)} 2>/dev/null`,
+    ),
+  ];
+  const copies = copied.map((store) => copyCommand(plan, old, store));
+  return chain(['set -o pipefail', ...guards, `${compose} stop`, ...copies, `${compose} down`]);
+}
+
+/** @param isRemote whether the Compose app runs on another server */
+export function dataCommands(plan: Plan, isRemote: boolean) {
+  const old = oldServer(plan, isRemote);
+  const stores = [...plan.work.stores.values()];
+  const copied = stores.filter(({ kind }) => isRemote || kind === 'unnamed');
+  return {
+    ...backupCommands(plan, old),
+    versions: [...plan.work.versions].flatMap(([variable, { service }]) =>
+      chain([
+        `image=$(${old.docker} inspect --format '{{.Image}}' ${old.container(service)})`,
+        `image=$(${old.docker} image inspect --format '{{index .RepoDigests 0}}' "$image")`,
+        `echo "export ${variable}=$image" >> versions.sh`,
+      ]),
+    ),
+    checks: stores.flatMap((store) =>
+      store.kind === 'volume' && !isRemote ? `docker volume inspect --format '{{.Name}}' ${shellWord(store.name)}` : [],
+    ),
+    hasCopies: copied.length > 0,
+    cutover: cutoverCommands(plan, old, copied),
+    // Compose creates a missing source as a folder, but Swarm rejects the task.
+    folders: stores.flatMap((store) =>
+      store.kind === 'path' ? `[ -e ${shellPath(plan, store.path)} ] || mkdir -p ${shellPath(plan, store.path)}` : [],
+    ),
+  };
+}
