@@ -12,6 +12,10 @@ const texts = {
     '에뮬레이션하지 않는 기능이나 변수의 실제 값이 필요해서 확인하지 못한 서비스: {list}.',
     "Not checked, for lack of an emulated feature or a variable's real value: {list}.",
   ),
+  pinned: text(
+    '노드에 장애가 나면 그 노드에 고정된 서비스는 복구될 때까지 중단돼요: {list}.',
+    'If its node fails, a pinned service is down until that node is back: {list}.',
+  ),
   advice: text('일반적인 권장 사항: {list}.', 'General advice: {list}.'),
 };
 
@@ -37,7 +41,20 @@ export function omissionsOf(rehearsal: Rehearsal): Text[] {
   return (['more', 'existing', 'accepted'] as const).flatMap((key) => listing(texts[key], kindsIn(selection[key])));
 }
 
-/** What couldn't be checked, and the general advice, in a line each. */
+/** The services that went down with a node, because their constraints allow no other. */
+const pinnedIn = ({ losses }: Rehearsal): string[] =>
+  losses
+    .filter(({ of }) => of === 'node')
+    .flatMap(({ services, waiting }) =>
+      services.filter(
+        ({ service, before, isDown }) =>
+          before > 0 && isDown && waiting.some((each) => each.service === service && each.unmet === 'constraints'),
+      ),
+    )
+    .map(({ service }) => service)
+    .sort();
+
+/** What a pinned service risks, what couldn't be checked, and the general advice, in a line each. */
 export function notesOf(rehearsal: Rehearsal): Text[] {
   const { caveats = [], unchecked = [], refusal } = rehearsal;
   const general = refusal === undefined ? selectionOf(rehearsal).general.flat() : [];
@@ -46,6 +63,7 @@ export function notesOf(rehearsal: Rehearsal): Text[] {
     ({ guess }) => guess?.en ?? '',
   );
   return [
+    ...listing(texts.pinned, pinnedIn(rehearsal)),
     ...caveats,
     ...general.flatMap(({ kind, what }) => (kind === 'unset-variable' ? what : [])),
     ...failures.map((group) => say(texts.failed, { list: servicesIn(group), guess: group[0].guess ?? '' })),

@@ -2,6 +2,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { advanceTo, createLab, runCommand } from '../../../../../src/lab/index.ts';
 import { rehearse, type Finding, type Rehearsal } from '../../../../../src/features/rehearsal/model/index.ts';
+import { notesOf } from '../../../../../src/features/rehearsal/model/report/notes.ts';
 import { findingIn, scriptOf, stackOf } from '../stacks.ts';
 
 const text = `services:
@@ -69,6 +70,12 @@ describe('the loss of a node', () => {
 
   it('says that its constraints keep a service with its data', () => {
     expect(findingIn(about('store'), 'pinned-data').what.en).toContain('constraints');
+  });
+
+  it('says which services a node takes down with it, in the notes that every report shows', () => {
+    expect(notesOf(rehearsal).map(({ en }) => en)).toContain(
+      'If its node fails, a pinned service is down until that node is back: front, store.',
+    );
   });
 
   it('has moments at which the swarm has reacted', async () => {
