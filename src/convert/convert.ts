@@ -145,6 +145,7 @@ export function convert(folder: Folder, given: Options = {}): Conversion | Refus
       ...(kept === undefined ? [] : [file('kept.yml', kept)]),
       ...plan.files,
     ],
+    hasPasswords: plan.hasPasswords,
     changes,
     open,
     variables: variables.values,

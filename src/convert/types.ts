@@ -38,7 +38,7 @@ export interface Options {
   readonly registry?: string;
   /** The ID of a choice, by the ID of its decision. */
   readonly choices?: Readonly<Record<string, string>>;
-  /** The absolute path of the folder that the result goes to. By default, it's some folder directly inside the project. */
+  /** The absolute path of the folder that the result goes to. Without one, it's a download, to be unpacked directly inside the project. */
   readonly out?: string;
   /** The language of DEPLOY.md; English by default. */
   readonly language?: Language;
@@ -87,6 +87,8 @@ export interface Conversion {
   /** The stack's name. */
   readonly name: string;
   readonly files: readonly OutputFile[];
+  /** Whether the private files hold anything of the project's: a variable's value or a secret. */
+  readonly hasPasswords: boolean;
   /** Open decisions come first. */
   readonly changes: readonly Change[];
   /** While there are any, the files show each one's first choice, and Docker refuses stack.yml. */

@@ -62,6 +62,7 @@ export function guide(plan: Plan, changes: readonly Change[], { isCopied, isRemo
     ...(plan.folder.isRealPath ? [] : [text(words.inProject)]),
     ...section(
       words.prepare,
+      step(words.unlock, options.out === undefined && plan.hasPasswords ? [load] : []),
       step(words.init, [
         `[ "$(docker info --format '{{.Swarm.LocalNodeState}}')" = active ] || docker swarm init`,
         'docker swarm join-token manager',

@@ -93,19 +93,16 @@ function buildWords(plan: Plan, service: string, build: Build): string[] {
   ];
 }
 
-/** The result and its zip file have passwords, which `COPY . .` would put into the image. */
+/** The result has passwords, which `COPY . .` would put into the image. */
 function keepOutOf(plan: Plan, { context, dockerfile = 'Dockerfile' }: Build): void {
   const { out } = plan.options;
   if (!isWithin(out ?? plan.folder.directory, context)) return;
   const above = relative(context, plan.folder.directory);
   const prefix = above === '.' ? '' : `${above}/`;
-  const entries = out
-    ? [shellWord(relative(context, out))]
-    : [`${prefix && shellWord(prefix)}"\${PWD##*/}"`, shellWord(`${prefix}${plan.name}-swarm*.zip`)];
+  const entry = out ? shellWord(relative(context, out)) : `${prefix && shellWord(prefix)}"\${PWD##*/}"`;
   const own = absolute(context, `${dockerfile}.dockerignore`);
   const file = shellPath(plan, plan.folder.entry(own) ? own : absolute(context, '.dockerignore'));
-  for (const entry of entries)
-    plan.work.ignores.add(`grep -qsxF ${entry} ${file} ||\n  printf '\\n%s\\n' ${entry} >> ${file}`);
+  plan.work.ignores.add(`grep -qsxF ${entry} ${file} ||\n  printf '\\n%s\\n' ${entry} >> ${file}`);
 }
 
 /** Adds the command that builds a service's image, after those that it builds on, and returns the image. */

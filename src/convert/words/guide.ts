@@ -16,11 +16,15 @@ export const guideWords = {
     'Copy the project to the same path on the new server, and run these commands there, in Bash and in this folder. The app is down from step 4 until step 5 is done.',
   ),
   inProject: text(
-    '이 폴더는 프로젝트 폴더 바로 아래에 두세요. 다른 곳에 두려면 `variables.sh`의 `STACK_PROJECT`를 고치세요. 내려받은 zip 파일에도 비밀번호가 있으니 지우세요.',
-    "Put this folder directly inside the project's folder, or else set `STACK_PROJECT` in `variables.sh`. Delete the zip file, which has your passwords too.",
+    '이 폴더는 프로젝트 폴더 바로 아래에 두세요. 다른 곳에 두려면 `variables.sh`의 `STACK_PROJECT`를 고치세요.',
+    "Put this folder directly inside the project's folder, or else set `STACK_PROJECT` in `variables.sh`.",
   ),
   nothing: text('이 앱에서는 할 일이 없어요.', 'This app needs nothing here.'),
   prepare: text('1. 노드 준비', '1. Prepare the nodes'),
+  unlock: text(
+    '암호화된 비밀번호를 푸세요. 키를 물으면 내려받을 때 페이지에 나온 키를 입력하세요. 새로 내려받을 때마다 한 번만 하면 돼요.',
+    'Unlock your passwords. This asks for the key that the page showed you, once for each download.',
+  ),
   init: text(
     '이 서버를 매니저로 만들고, 출력된 `docker swarm join` 명령을 다른 서버에서 실행하세요. 서버가 3대 이상이면 2대는 매니저로, 나머지는 워커로 참가시키세요. 그래야 한 대가 꺼져도 스웜이 유지돼요. 2377/tcp, 7946/tcp, 7946/udp, 4789/udp 포트는 노드끼리만 열어 두세요.',
     'Make this server a manager, and join the others with the commands that it prints. If you have three servers or more, join two as managers, so that the swarm survives the loss of any one. The rest are workers. Open ports 2377/tcp, 7946/tcp, 7946/udp and 4789/udp between the nodes only.',

@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { expect } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
@@ -102,7 +103,11 @@ test('a Compose folder is converted, fixed, opened in a lab and downloaded', asy
   await page.getByRole('button', { name: w.project.download }).click();
   const files = unzipSync(await readFile(await (await download).path()));
   expect(strFromU8(files['swarm/stack.yml']!)).toContain('healthcheck:');
-  expect(strFromU8(files['swarm/variables.sh']!)).toContain("TOKEN='hunter2'");
+  expect(strFromU8(files['swarm/variables.sh']!)).not.toContain('hunter2');
+  const key = await page.locator('.download-key pre').innerText();
+  for (const name of ['variables.sh', 'passwords.enc']) await writeFile(`${folder}/${name}`, files[`swarm/${name}`]!);
+  const load = ['-c', '. ./variables.sh && printf %s "$TOKEN"'];
+  expect(spawnSync('bash', load, { cwd: folder, input: `${key}\n`, encoding: 'utf8' }).stdout).toBe('hunter2');
 
   await page.getByRole('button', { name: w.lab.open }).click();
   await expect.poll(() => new HostTerminal(page, 'swarm-manager').text()).toMatch(/shop_web +replicated +1\/1/);

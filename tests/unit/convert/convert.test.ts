@@ -89,10 +89,6 @@ it("only excludes the result from a build's context if it's inside", () => {
   expect(converted(shop, { out: '/srv/swarm' }).file('DEPLOY.md')).not.toContain('.dockerignore');
 });
 
-it('keeps a downloaded zip file out of a build too', () => {
-  expect(converted(shop).file('DEPLOY.md')).toContain("grep -qsxF 'shop-swarm*.zip'");
-});
-
 it.each([
   ['files:/app/mediafiles', 'start-first'],
   ['./uploads:/app/public/uploads', 'start-first'],

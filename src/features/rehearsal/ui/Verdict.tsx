@@ -10,7 +10,8 @@ import type { RehearsalWords } from '../words/index.ts';
 import { importErrorWords } from '../../../ui/words/sections/import-error.ts';
 import { Icon } from '../../../ui/controls/icons.tsx';
 import { useRehearsal } from './context.ts';
-import { AddFile, Download } from './conversion/Conversion.tsx';
+import { AddFile } from './conversion/Conversion.tsx';
+import { Download, DownloadKey } from './conversion/Download.tsx';
 import { ExportButton } from './ExportButton.tsx';
 import { OpenButton } from './OpenButton.tsx';
 
@@ -138,7 +139,7 @@ function NextSteps({ report, isReady }: { report: Report | undefined; isReady: b
           {w.cancel}
         </button>
       )}
-      {converted && <p class="download-hint">{w.project.downloadHint}</p>}
+      {converted && <DownloadKey converted={converted} />}
     </div>
   );
 }

@@ -141,11 +141,11 @@ test('edits of the stack file outlive another decision and a reload, and are dow
   expect(missingInput(reloaded.session.draft.value)).toBe('folder');
   await reloaded.open(shop);
   const draft = reloaded.session.draft.value;
-  const files = unzipSync(archiveOf(finishedConversion(draft)!.files, draft.stack));
+  const files = unzipSync(archiveOf(finishedConversion(draft)!, draft.stack, 'key'));
   const stack = strFromU8(files['swarm/stack.yml']!);
   expect(stack).toContain('# mine');
   expect(parse(stack)).toMatchObject({ services: { web: { init: true, configs: [{}] }, admin: {} } });
-  expect(strFromU8(files['swarm/variables.sh']!)).toContain('Tr0ub4dor');
+  expect(finishedConversion(draft)!.variables).toMatchObject({ SECRET_KEY: 'Tr0ub4dor' });
 });
 
 test('a changed project outdates the result, and a choice that is gone is open again', async () => {

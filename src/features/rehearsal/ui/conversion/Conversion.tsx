@@ -3,15 +3,12 @@ import type { JSX } from 'preact';
 import type { Change } from '../../../../convert/index.ts';
 import { refusalWords } from '../../../../convert/words/refusals.ts';
 import type { Converted } from '../../model/project/convert-project.ts';
-import { needsConversion } from '../state/draft.ts';
 import { pathsOf } from '../state/kinds.ts';
 import { textAt } from '../state/open-files.ts';
-import { lackingPasswords } from '../state/without-passwords.ts';
 import { fill } from '../../../../ui/words/index.ts';
 import { commonWords } from '../../../../ui/words/sections/common.ts';
 import { Icon } from '../../../../ui/controls/icons.tsx';
 import { lazy } from '../../../../ui/controls/lazy.tsx';
-import { saveFile } from '../../../../ui/controls/save-file.ts';
 import { useRehearsal } from '../context.ts';
 import { Folded } from '../parts.tsx';
 import { ChangeList, Registry } from './ChangeList.tsx';
@@ -86,26 +83,6 @@ export function AddFile({ path }: { path: string }): JSX.Element {
         </button>
       )}
     </>
-  );
-}
-
-export function Download({ converted, isNext }: { converted: Converted; isNext: boolean }): JSX.Element {
-  const { session, w } = useRehearsal();
-  const draft = session.draft.value;
-  const save = async (): Promise<void> => {
-    const { archiveOf } = await import('../state/archive.ts');
-    saveFile(`${converted.name}-swarm.zip`, archiveOf(converted.files, session.draft.value.stack), 'application/zip');
-  };
-  return (
-    <button
-      type="button"
-      class={isNext ? 'btn primary' : 'btn'}
-      disabled={needsConversion(draft) || lackingPasswords(draft).length > 0}
-      onClick={() => void save()}
-    >
-      <Icon name="save" size={14} />
-      {w.project.download}
-    </button>
   );
 }
 

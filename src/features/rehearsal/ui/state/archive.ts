@@ -1,16 +1,21 @@
 import { strToU8, zipSync, type Zippable } from 'fflate';
-import type { OutputFile } from '../../../../convert/index.ts';
+import type { Conversion } from '../../../../convert/index.ts';
+import { locked } from './locked-files.ts';
 
 /** The folder in the archive, which goes into the project's. */
 const folder = 'swarm';
 const [unix, regularFile] = [3, 0o100000];
 
-/** A conversion's files as a zip file, with the user's version of the stack file. Only their owner may read the private ones. */
-export function archiveOf(files: readonly OutputFile[], stack: string): Uint8Array<ArrayBuffer> {
-  const entries = files.map(({ path, content: given, isPrivate }): [string, Zippable[string]] => {
-    const content = path === 'stack.yml' ? stack : given;
-    const attrs = (regularFile | (isPrivate ? 0o600 : 0o644)) * 0x10000;
-    return [`${folder}/${path}`, [typeof content === 'string' ? strToU8(content) : content, { os: unix, attrs }]];
+/**
+ * A conversion's files as a zip file, with the user's version of the stack file.
+ *
+ * @param key locks the private files, if the conversion `hasPasswords`
+ */
+export function archiveOf({ files, hasPasswords }: Conversion, stack: string, key: string): Uint8Array<ArrayBuffer> {
+  const entries = (hasPasswords ? locked(files, key) : files).map((file): [string, Zippable[string]] => {
+    const content = file.path === 'stack.yml' ? stack : file.content;
+    const attrs = (regularFile | (file.isPrivate ? 0o600 : 0o644)) * 0x10000;
+    return [`${folder}/${file.path}`, [typeof content === 'string' ? strToU8(content) : content, { os: unix, attrs }]];
   });
   return zipSync(Object.fromEntries(entries));
 }

@@ -58,5 +58,6 @@ export const project = {
   changes: { title: 'What the conversion changed', about: 'Each change with its reason, and your decisions' },
   guide: { title: 'DEPLOY.md', about: 'The commands for your servers, in order' },
   download: 'Download (.zip)',
-  downloadHint: 'The download has your passwords, so don’t commit or share it.',
+  encrypted: 'Your variables and secrets are encrypted in the download. You get the key when you save it.',
+  saveKey: 'Copy this key before you leave the page. You need it on your server to unlock the passwords.',
 };

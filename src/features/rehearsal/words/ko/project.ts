@@ -59,5 +59,6 @@ export const project: typeof en.project = {
   changes: { title: '변환하면서 바꾼 것', about: '바꾼 이유를 보고 결정을 바꿀 수 있어요' },
   guide: { title: 'DEPLOY.md', about: '서버에서 실행할 명령을 순서대로 담았어요' },
   download: '내려받기(.zip)',
-  downloadHint: '내려받는 파일에는 비밀번호가 들어 있으니 커밋하거나 공유하지 마세요.',
+  encrypted: '변수와 시크릿은 암호화해서 담아요. 내려받으면 키를 알려 드려요.',
+  saveKey: '페이지를 떠나기 전에 이 키를 복사해 두세요. 서버에서 비밀번호를 풀 때 필요해요.',
 };
