@@ -99,7 +99,12 @@ function cutoverCommands(plan: Plan, old: OldServer, copied: readonly Store[]): 
     ),
   ];
   const copies = copied.map((store) => copyCommand(plan, old, store));
-  return chain(['set -o pipefail', ...guards, `${compose} stop`, ...copies, `${compose} down`]);
+  return chain([
+    ...guards,
+    `${compose} stop`,
+    `(${chain(['set -o pipefail', ...copies]).join('')})`,
+    `${compose} down`,
+  ]);
 }
 
 /** @param isRemote whether the Compose app runs on another server */

@@ -148,7 +148,7 @@ it('takes a registry with a slash at its end', () => {
 it('gives a database without a volume one, and copies its data there', () => {
   const { stack, file } = converted('services: { db: { image: "mysql:8" } }');
   expect(stack.services['db']).toMatchObject({ image: 'mysql:8', volumes: ['db-var-lib-mysql:/var/lib/mysql'] });
-  expect(file('DEPLOY.md')).toMatch(/compose -p shop stop &&\ndocker cp .*:\/var\/lib\/mysql/);
+  expect(file('DEPLOY.md')).toMatch(/compose -p shop stop &&\n\(set -o pipefail &&\ndocker cp .*:\/var\/lib\/mysql/);
 });
 
 it.each([

@@ -23,11 +23,8 @@ function server(...project: Parameters<typeof converted>) {
   return {
     ...folder,
     unpack,
-    run: (part: string, docker?: string) =>
-      bash(
-        blocks.find((block) => block.includes(part))!,
-        docker,
-      ),
+    run: (part: string, docker?: string, then = '') =>
+      bash(blocks.find((block) => block.includes(part))! + then, docker),
     read: (path: string) => readFileSync(join(folder.path, path), 'utf8'),
     variable: (name: string) => bash(`. ./variables.sh 2>/dev/null; printf %s "$${name}"`),
   };
@@ -137,4 +134,10 @@ it("starts Compose only when the stack's containers have let go of the data", ()
   using at = server(shop);
   at.run('stack rm', '[ "$1" != ps ] || [ -e seen ] || { touch seen; echo db; }; echo "$1" >> calls');
   expect(at.read('calls')).toMatch(/^ps$[^]*^ps$[^]*^compose$/m);
+});
+
+it("fails if a copy breaks off, and leaves the shell's options as they were", () => {
+  using at = server(withData, moved);
+  expect(at.run('compose -p shop stop', logging("*'tar -cf'*) return 1;;"), 'shopt -po pipefail')).toContain('set +o');
+  expect(at.read('calls')).not.toContain('shop down');
 });
