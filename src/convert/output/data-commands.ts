@@ -1,8 +1,10 @@
+import { say } from '../../i18n/text.ts';
 import { quoted, shellWord } from '../../shell/shell-word.ts';
 import type { Plan, Store } from '../plan.ts';
-import { unbuilt } from '../rules/data-folders.ts';
+import { dataFoldersOf, unbuilt } from '../rules/data-folders.ts';
 import { databaseOf } from '../rules/databases.ts';
-import { chain, deployCommand, load } from './commands.ts';
+import { guideWords } from '../words/guide.ts';
+import { chain, deployCommand, load, outsideCommands } from './commands.ts';
 import { shellPath } from './shell.ts';
 
 /* The commands of DEPLOY.md that back up, move and restore the data. */
@@ -57,12 +59,14 @@ function backupCommands(plan: Plan, old: OldServer): { dumps: string[]; restores
     restores: chain([
       ...databases.flatMap(({ service, file }) => [`ls ${file}`, `docker exec ${task(service)} true`]),
       // A database can't be replaced while a client is connected.
+      ...outsideCommands(plan, 'stop'),
       ...(clients.length > 0 ? [`docker service rm ${clients.join(' ')}`, 'sleep 15'] : []),
       ...databases.map(
         ({ service, restore, file }) => `docker exec -i ${task(service)} \\\n  sh -c ${quoted(restore)} < ${file}`,
       ),
       load,
       deployCommand(plan),
+      ...outsideCommands(plan, 'start'),
     ]),
   };
 }
@@ -85,10 +89,25 @@ function copyCommand(plan: Plan, old: OldServer, store: Store): string {
   }
 }
 
+/**
+ * A PostgreSQL whose tag names no version counts as 18 or later. An earlier one has a volume of its own one level down,
+ * which would hide the stack's, so the database would start empty.
+ */
+const postgresGuards = (plan: Plan, old: OldServer): string[] =>
+  Object.entries(plan.read.project.services).flatMap(([service, spec]) => {
+    const below = '/var/lib/postgresql/data';
+    const isAssumed =
+      !/:\D*\d/.test(unbuilt(plan, spec).spec.image ?? '') && dataFoldersOf(plan, spec).includes('/var/lib/postgresql');
+    if (!isAssumed || !databaseIn(plan, service) || spec.volumes?.some(({ target }) => target === below)) return [];
+    const mounts = `${old.docker} inspect --format '{{range .Mounts}}{{println .Destination}}{{end}}' ${old.container(service)}`;
+    const message = say(guideWords.olderPostgres, { service })[plan.options.language ?? 'en'];
+    return `if ${mounts} | grep -qx ${below}; then\n  echo ${quoted(message)}; false\nfi`;
+  });
+
 /** Removing the containers keeps them from starting again after a reboot, and frees the networks' names. */
 function cutoverCommands(plan: Plan, old: OldServer, copied: readonly Store[]): string[] {
   const compose = `${old.docker} compose -p ${plan.read.project.name}`;
-  if (copied.length === 0) return [`${compose} down`];
+  if (copied.length === 0) return chain([...postgresGuards(plan, old), `${compose} down`]);
   // Pasted a second time, the copies would put old files over those that the stack has written since.
   const guards = [
     `${old.containers} | grep .`,
@@ -101,6 +120,7 @@ function cutoverCommands(plan: Plan, old: OldServer, copied: readonly Store[]): 
   const copies = copied.map((store) => copyCommand(plan, old, store));
   return chain([
     ...guards,
+    ...postgresGuards(plan, old),
     `${compose} stop`,
     `(${chain(['set -o pipefail', ...copies]).join('')})`,
     `${compose} down`,

@@ -1,4 +1,4 @@
-import type { ComposeProject, Mount, Path } from '../../lab/rules/compose-project.ts';
+import type { Mount, Path, Volume } from '../../lab/rules/compose-project.ts';
 import { isWithin, needsOneWriter } from '../../lab/rules/workloads.ts';
 import { isInProject, isWindowsPath } from '../folder.ts';
 import { append, mapAt, swarmName, type Draft, type Fields, type Plan } from '../plan.ts';
@@ -7,8 +7,6 @@ import { convertBind, isOfHost } from './binds.ts';
 import { dataFoldersOf } from './data-folders.ts';
 import { convertPayloads } from './payloads.ts';
 import { copied } from './settings.ts';
-
-type Volume = ComposeProject['volumes'][string];
 
 /** A mount, with its place and the service that declares it. */
 interface Placed {

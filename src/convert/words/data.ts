@@ -45,7 +45,7 @@ export const dataWords = {
   'shared-volume': {
     what: text(
       '네트워크 볼륨 {name|을/를} 그대로 쓰고, 노드에 고정하지 않아요.',
-      "Keeps the network volume {name}, and isn't pinned for it.",
+      "Keeps the network volume {name}, so it needn't be pinned.",
     ),
     why: text(
       '모든 노드가 그 파일 서버에 접속할 수 있어야 해요.',
@@ -114,7 +114,7 @@ export const dataWords = {
     ),
     why: text(
       '설정 파일이라면 넣고 다시 변환하세요. 그러면 컨피그가 돼요.',
-      "If it's a settings file, add it and convert again, and it becomes a config.",
+      "If it's a settings file, add it and convert again to make it a config.",
     ),
     lesson: 'volumes#bind',
   },

@@ -79,6 +79,10 @@ export const guideWords = {
     'Compose 앱을 멈추고, 데이터를 복사한 뒤 앱을 내리세요. Compose로 띄운 적이 없다면 건너뛰세요. 새 데이터를 덮어쓰지 않도록, 앱이 이미 내려갔거나 복사할 볼륨이 여기 있으면 아무것도 하지 않아요. 복사에 실패해서 남은 볼륨이라면 `docker volume rm`으로 지우고 다시 실행하세요. 지금 쓰는 데이터가 든 볼륨이라면 마지막 줄만 실행하세요.',
     'Stop the Compose app, copy its data, and take it down. Skip this if it never ran under Compose. To protect newer data, these commands do nothing if the app is already down, or if a volume that they would fill already exists. If a failed copy left that volume behind, remove it with `docker volume rm` and try again. If it has your current data, run only the last line.',
   ),
+  olderPostgres: text(
+    '{service}의 PostgreSQL은 17 이하라서 데이터가 다른 폴더에 있어요. 이미지에 지금의 버전을 적고 다시 변환하세요.',
+    '{service} runs PostgreSQL 17 or older, which keeps its data in another folder. Add that version to its image, and convert again.',
+  ),
   folders: text(
     'Compose와 달리 Swarm은 마운트할 폴더를 만들어 주지 않아요.',
     "Unlike Compose, Swarm doesn't create a missing folder for a mount.",

@@ -72,7 +72,7 @@ export const lifecycleWords = {
   'needs-health-check': {
     what: text(
       '업데이트할 때 새 태스크를 먼저 띄워요. 요청을 잃지 않으려면 앱에 실제로 요청을 보내는 헬스 체크가 필요해요.',
-      'An update starts the new task first. To lose no requests, it also needs a health check that really asks the app.',
+      'An update starts the new task first. To lose no requests, it also needs a health check that sends the app a request.',
     ),
     why: text(
       '이미지에 HEALTHCHECK가 없다면 stack.yml에 healthcheck를 추가하세요. 없으면 준비되기 전의 태스크로 요청이 가요.',

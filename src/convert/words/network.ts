@@ -40,7 +40,7 @@ export const networkWords = {
   },
   overlay: {
     what: text('오버레이 네트워크가 됐어요: {names}', 'These became overlay networks: {names}.'),
-    why: text('브리지 네트워크는 서버 한 대 안에서만 통해요.', 'A bridge network ends at its own server.'),
+    why: text('브리지 네트워크는 서버 한 대 안에서만 통해요.', 'A bridge network only works within one server.'),
     lesson: 'overlay-networks#create',
   },
   'external-network': {
@@ -85,7 +85,7 @@ export const networkWords = {
     lesson: 'placement#label',
   },
   aliases: {
-    what: text('네트워크 별칭을 추가했어요: {names}', 'Has network aliases now: {names}.'),
+    what: text('네트워크 별칭을 추가했어요: {names}', 'Gets the network aliases {names}.'),
     why: text(
       'Swarm에서는 container_name, hostname, links의 이름이 조회되지 않거든요.',
       "On a swarm, the names from container_name, hostname and links wouldn't resolve.",

@@ -141,3 +141,30 @@ it("fails if a copy breaks off, and leaves the shell's options as they were", ()
   expect(at.run('compose -p shop stop', logging("*'tar -cf'*) return 1;;"), 'shopt -po pipefail')).toContain('set +o');
   expect(at.read('calls')).not.toContain('shop down');
 });
+
+const withOutside = [
+  'services: { db: { image: "postgres:16" }, gpu: { image: "app:1", privileged: true } }',
+  { choices: { 'gpu.unsupported': 'outside' } },
+] as const;
+
+it("takes a service that stays with Compose off the stack's network before that is removed", () => {
+  using at = server(...withOutside);
+  at.run('stack rm', 'echo "$*" >> calls');
+  expect(at.read('calls')).toMatch(/^compose -p shop rm --stop --force gpu\nstack rm/);
+});
+
+it('stops a service that stays with Compose while a database is restored', () => {
+  using at = server(...withOutside);
+  at.run('pg_dumpall');
+  at.run('psql -q', 'echo "$*" >> calls');
+  expect(at.read('calls')).toMatch(/compose -p shop stop gpu\n[^]*psql[^]*compose -p shop start gpu\n/);
+});
+
+it.each([
+  ['/var/lib/postgresql', true],
+  ['/var/lib/postgresql/data', false],
+])('only moves a PostgreSQL without a version if the stack has its data in %s', (folder, isMoved) => {
+  using at = server('services: { db: { image: postgres } }');
+  const said = at.run('compose -p shop stop', logging(`inspect*) echo ${folder};;`));
+  expect([at.read('calls').includes('shop stop'), said.includes('convert again')]).toEqual([isMoved, !isMoved]);
+});
