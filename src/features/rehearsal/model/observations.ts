@@ -1,6 +1,7 @@
 import type { MountPoint, PortConfig, ServiceSpec } from '../../../emulator/api/index.ts';
 import type { Micros } from '../../../emulator/sim/index.ts';
 import type { SwarmNetworkView, View } from '../../../lab/index.ts';
+import { isTraefik } from '../../../lab/rules/workloads.ts';
 import { quoted } from '../../../shell/shell-word.ts';
 import { diagnose } from './diagnosis.ts';
 import { containersOf, hasTasks, isUnnamed, readyContainers, servicesOf, tasksByService } from './stack-view.ts';
@@ -118,7 +119,7 @@ async function networksOn(stackLab: StackLab, before: View): Promise<NetworkStat
 async function oldClientsOn(stackLab: StackLab): Promise<string[]> {
   const found: string[] = [];
   for (const [service, { id, spec }] of servicesOf(stackLab.lab.view(), stackLab.name)) {
-    if (!/(^|\/)traefik([:@]|$)/.test(spec.TaskTemplate.ContainerSpec?.Image ?? '')) continue;
+    if (!isTraefik(spec.TaskTemplate.ContainerSpec?.Image)) continue;
     const [task] = containersOf(stackLab.lab.view(), id);
     const log = task?.taskId && (await stackLab.run(`docker service logs --raw ${task.taskId} 2>&1`)).stdout;
     if (/client version [\d.]+ is too old/.test(log ?? '')) found.push(service);

@@ -29,7 +29,7 @@ const texts = {
   },
   'check-program': {
     ko: '{service}의 이미지에 헬스 체크가 쓰는 프로그램({name})이 있는지 확인하세요. slim 이미지에는 없을 때가 많고, 없으면 태스크가 끝내 준비되지 않아요.',
-    en: "Does the image of {service} have {name}? Slim images often don't. Then its health check fails, and no task ever gets ready.",
+    en: "Does the image of {service} have {name}? Slim images often don't. Then its health check fails, and no task ever becomes ready.",
   },
   'update-race': {
     ko: '{service}의 태스크가 더 내려가도 괜찮은지 확인하세요. Docker가 업데이트 실패를 알아채기 전에 다음 태스크의 교체를 시작할 때도 있어서, 실제로 교체되는 수는 리허설과 다를 수 있어요.',

@@ -96,7 +96,7 @@ const texts = {
   },
   unrouted: {
     ko: 'Traefik의 라우트로는 요청을 보내지 않았어요. 요청 수에는 Traefik이 직접 답한 것만 들어 있어요.',
-    en: "No requests were sent along Traefik's routes. Those to its ports only show that Traefik itself answers.",
+    en: "No requests were sent along Traefik's routes. Requests to its ports only show that Traefik itself answers.",
   },
   udp: { ko: 'UDP 포트에는 요청을 보내지 않았어요: {names}', en: 'No requests were sent to the UDP port{s} {names}.' },
   spared: {
@@ -121,7 +121,7 @@ const guesses = {
   constraint: { ko: '맞는 노드가 있는 제약 조건: {names}', en: 'Some node meets the constraint{s} {names}.' },
   'check-program': {
     ko: '이미지에 들어 있는 헬스 체크 프로그램: {names}. slim 이미지에는 없을 때가 많아요.',
-    en: 'The health checks find their programs in your images: {names}. Slim images often lack them.',
+    en: 'Your images have the programs that their health checks run: {names}. Slim images often lack them.',
   },
   plugin: { ko: '모든 노드에 설치된 플러그인: {names}', en: 'Every node can use the {names}.' },
   variable: { ko: '배포할 때 값이 있는 변수: {names}', en: "You'll set the variable{s} {names} when you deploy." },

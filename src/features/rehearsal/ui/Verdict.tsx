@@ -62,7 +62,7 @@ function conversionHeadline(session: RehearsalSession, locale: Locale, w: Rehear
   return undefined;
 }
 
-function headlineOf(session: RehearsalSession, locale: Locale, w: RehearsalWords): Headline {
+export function headlineOf(session: RehearsalSession, locale: Locale, w: RehearsalWords): Headline {
   const [attempt, report, draft] = [session.attempt.value, session.report.value, session.draft.value];
   if (!attempt && report) {
     const comparison = session.comparison.value;
@@ -70,6 +70,8 @@ function headlineOf(session: RehearsalSession, locale: Locale, w: RehearsalWords
     if (typeof comparison === 'object' && comparison.verdict === 'loses-data')
       return { title: w.project.losesData, about: comparison.summary[locale], outcome: 'fails' };
     const { verdict } = report.rehearsal;
+    if (typeof comparison === 'object' && comparison.verdict === 'fault' && verdict.outcome === 'passes')
+      return { title: w.project.differs, about: summaryOf(report.rehearsal, w), outcome: 'warns' };
     return { title: verdict.text[locale], about: summaryOf(report.rehearsal, w), outcome: verdict.outcome };
   }
   if (!attempt) {

@@ -5,7 +5,7 @@ import { aboutVariable } from './guessed-variables.ts';
 const texts = {
   missing: {
     ko: '{path} 파일({kind})이 없어서 배포를 확인할 수 없어요. 이 파일을 함께 넣어 주세요. 파이프라인처럼 실제 파일을 둘 수 없는 곳에서는 임의의 값을 적은 파일을 써도 돼요.',
-    en: "The {kind} {path} is missing, so the deployment can't be checked. Add it, or a copy with made-up values where the real one can't be, as in a pipeline.",
+    en: "The {kind} {path} is missing, so the deployment can't be checked. Add it. Where you can't use the real file, as in a pipeline, add a copy with made-up values.",
   },
   running: {
     ko: '운영 중인 버전이 읽는 {path} 파일({kind})이 없어서 두 버전을 비교할 수 없어요. 그 버전의 스택 파일과 함께 넣어 주세요.',

@@ -22,7 +22,7 @@ const texts = {
   },
   tooOld: {
     ko: '{service}의 Traefik은 Docker Engine 29가 거부하는 옛 API 버전을 써서 라우트를 하나도 찾지 못해요. 3.6.1이나 2.11.31 이상으로 올리세요. 스웜이 Engine 28이라면 그 버전으로 리허설하세요(--engine).',
-    en: 'The Traefik in {service} finds no routes, because Docker Engine 29 refuses its old API version. Upgrade it to at least 3.6.1 or 2.11.31. If your swarm runs Engine 28, rehearse on that (--engine).',
+    en: 'In {service}, Traefik finds no routes, because Docker Engine 29 refuses its old API version. Upgrade it to at least 3.6.1 or 2.11.31. If your swarm runs Engine 28, rehearse on that (--engine).',
   },
   stale: {
     ko: '릴리스 중에 Traefik이 이미 내려간 {service}의 태스크로 요청을 보내요. 태스크 목록을 15초마다 갱신하기 때문이에요.',

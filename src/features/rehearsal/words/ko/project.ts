@@ -53,6 +53,7 @@ export const project: typeof en.project = {
   replaced: '다시 변환하면서 직접 고친 곳을 덮어썼어요: {keys}. 그 밖의 수정은 그대로 남아 있어요.',
   compared: 'Compose와 스택 비교:',
   losesData: '배포하면 안 돼요. 앱이 기존 데이터를 찾지 못해요.',
+  differs: '배포하기 전에 확인하세요. 스택이 프로젝트와 달라요.',
   comparing: '양쪽을 실행해서 비교하는 중이에요…',
   notCompared: '에뮬레이터에서 오류가 나서 비교하지 못했어요.',
   otherChanges: { title: '그 밖의 변경', about: '안전한 기본값을 적용했어요' },
