@@ -29,8 +29,9 @@ export function startMenu(): void {
     listSteps(dialog.querySelector('section')!, done!);
     try {
       const menu = await (loaded ??= load(page!));
-      markProgress(menu);
       dialog.append(menu);
+      // A page may have added a list of lessons of its own.
+      for (const list of dialog.querySelectorAll<HTMLElement>('[data-begun]')) markProgress(list);
       status.textContent = '';
     } catch {
       loaded = undefined;

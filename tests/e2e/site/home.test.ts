@@ -1,5 +1,7 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { common as en } from '../../../src/ui/words/en/index.ts';
+import { routeLessons } from '../../../src/site/compose-route/route.ts';
+import { siteLinkWords } from '../../../src/ui/words/sections/site-link.ts';
 import { homeWords } from '../../../src/ui/words/sections/home.ts';
 import { violations } from '../../support/axe.ts';
 import { test } from '../fixtures.ts';
@@ -117,6 +119,12 @@ test('Next follows the Compose route in either language, and the course without 
   await page.getByRole('link', { name: ways.move.start }).click();
   await page.getByRole('link', { name: 'Services and tasks' }).click();
   await expect(next).toHaveJSProperty('pathname', '/en/rolling-updates/');
+  await page.locator('[data-opens="menu"][data-part="learn"]:visible').first().click();
+  const route = page.getByRole('dialog').getByRole('region', { name: siteLinkWords.en.links.fromCompose.name });
+  await expect(route.getByRole('link')).toHaveCount(routeLessons.length + 1);
+  await expect(route.locator('[aria-current]')).toContainText('Services and tasks');
+  await expect(route.getByRole('link').first()).toHaveJSProperty('search', '?route=compose');
+  await page.keyboard.press('Escape');
   await page.locator('[data-language="ko"]').click();
   await expect(next).toHaveJSProperty('pathname', '/ko/rolling-updates/');
   await expect(next).toHaveJSProperty('search', '?route=compose');
@@ -129,4 +137,6 @@ test('Next follows the Compose route in either language, and the course without 
   await expect(page.getByRole('link', { name: ways.move.resume })).toHaveClass(/primary/);
   await page.goto('/en/services-and-tasks/');
   await expect(next).toHaveJSProperty('pathname', '/en/service-modes/');
+  await page.locator('[data-opens="menu"][data-part="learn"]:visible').first().click();
+  await expect(page.getByRole('dialog').getByRole('link', { name: 'Services and tasks' })).toHaveCount(1);
 });

@@ -68,7 +68,7 @@ export const home = {
   route: {
     lead: 'You have an app on one server, and need it on several. These {n} lessons take about {hours} hours, and then you convert your own.',
     skip: 'I know Swarm: skip to the move',
-    note: 'They’re part of the full course, and keep its numbers. What you finish here counts there too.',
+    note: 'These lessons are part of the full course, which is why their numbers jump. What you finish here counts there too.',
     yourApp: 'Your own app',
     convert: 'Convert your app',
     place: 'lesson {n} of {all}',
