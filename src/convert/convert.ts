@@ -9,7 +9,7 @@ import { variablesFile } from './output/shell.ts';
 import { stackFile } from './output/stack-file.ts';
 import { Plan, swarmName, type Draft } from './plan.ts';
 import { fates, keysWith } from './rules/fates.ts';
-import { builderOf, convertImage, pinnedImage } from './rules/images.ts';
+import { convertImage, keepImageOutside } from './rules/images.ts';
 import { convertLifecycle, isOneOff } from './rules/lifecycle.ts';
 import { convertNetworks } from './rules/networks.ts';
 import { convertPorts } from './rules/ports.ts';
@@ -64,7 +64,7 @@ function applyRules(plan: Plan): void {
       rule(plan, draft);
   for (const name of plan.work.outside) {
     keepDataOutside(plan, name);
-    if (builderOf(plan, name) === undefined) pinnedImage(plan, name);
+    keepImageOutside(plan, name);
   }
   convertNetworks(plan);
   convertTraefik(plan);

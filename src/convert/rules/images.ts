@@ -115,7 +115,7 @@ function addBuild(plan: Plan, service: string): string {
 }
 
 /** The service that builds a service's image, if any does. */
-export function builderOf({ read: { project } }: Plan, service: string): string | undefined {
+function builderOf({ read: { project } }: Plan, service: string): string | undefined {
   const { build, image } = project.services[service] ?? {};
   return build
     ? service
@@ -125,7 +125,7 @@ export function builderOf({ read: { project } }: Plan, service: string): string 
 const architectures: Readonly<Record<string, string>> = { amd64: 'x86_64', x86_64: 'x86_64', arm64: 'aarch64' };
 
 /** Swarm pulls a tag anew, and a newer version may not open the app's data, or may migrate it for good. */
-export function pinnedImage(plan: Plan, service: string): string | undefined {
+function pinnedImage(plan: Plan, service: string): string | undefined {
   const spec = plan.read.project.services[service] ?? {};
   const { image } = spec;
   const reachesData =
@@ -136,6 +136,13 @@ export function pinnedImage(plan: Plan, service: string): string | undefined {
   plan.work.versions.set(variable, { service, image: pinned });
   plan.note('image-version', ['services', service, 'image'], { values: { image } });
   return pinned;
+}
+
+/** Compose builds or pulls the image of a service that stays with it. */
+export function keepImageOutside(plan: Plan, service: string): void {
+  const { build } = plan.read.project.services[service] ?? {};
+  if (build) keepOutOf(plan, build);
+  else if (builderOf(plan, service) === undefined) pinnedImage(plan, service);
 }
 
 export function convertImage(plan: Plan, draft: Draft): void {

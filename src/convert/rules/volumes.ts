@@ -134,6 +134,8 @@ function bytes(size: string | undefined): number | undefined {
   return digits === undefined ? undefined : Number(digits) * 1024 ** (unit ? 'kmg'.indexOf(unit.toLowerCase()) + 1 : 0);
 }
 
+const buildOutput = /[/._](node_modules|vendor|venv|(py)?cache|next|build|target|dist)(\/|_*$)/;
+
 export function convertMounts(plan: Plan, draft: Draft): void {
   const { name, spec, path, out } = draft;
   const inMemory = (target: string, size: number | undefined): void =>
@@ -148,9 +150,9 @@ export function convertMounts(plan: Plan, draft: Draft): void {
   );
   for (const placed of mounts) {
     const { type, source, target = '', tmpfs } = placed.mount;
-    const isScratch =
-      fromImage.some((folder) => isWithin(target, folder)) &&
-      /node_modules|vendor|venv|cache|\.next|build|target|dist/.test(target);
+    const isScratch = fromImage.some(
+      (folder) => isWithin(target, folder) && buildOutput.test(target.slice(folder.length)),
+    );
     if (type === 'tmpfs') inMemory(target, bytes(tmpfs?.size));
     else if (type === 'volume' && !source && (isScratch || target.endsWith('/node_modules'))) {
       append(out, 'volumes', escaped(target));

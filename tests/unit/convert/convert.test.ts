@@ -230,3 +230,20 @@ it("doesn't put unnamed data into a volume that happens to have its name", () =>
 volumes: { cache-data: }`);
   expect(stack.services['cache']?.['volumes']).toEqual(['cache-data-2:/data']);
 });
+
+it.each([
+  ['/app/dist', '/app/dist'],
+  ['/app/districts', 'app-app-districts:/app/districts'],
+])("only lets a build's output start afresh with each task: %s", (target, mount) => {
+  const project = `services: { app: { build: ., volumes: [".:/app", ${target}] } }`;
+  expect(converted(project, { choices: { 'app.mount./app': 'image' } }).stack.services['app']?.['volumes']).toEqual([
+    mount,
+  ]);
+});
+
+it('keeps the result out of the build of a service that stays with Compose', () => {
+  const project = 'services: { app: { image: "a:1" }, gpu: { build: ., privileged: true } }';
+  expect(converted(project, { choices: { 'gpu.unsupported': 'outside' } }).file('DEPLOY.md')).toContain(
+    '.dockerignore',
+  );
+});
