@@ -11,7 +11,7 @@ export const siteLinks = {
   links: {
     overview: { name: 'How Swarm works', about: 'The whole idea in ten minutes, with nothing to type.' },
     lessons: { name: 'All lessons', about: 'The whole course, and how far you’ve come.' },
-    fromCompose: { name: 'Move a Compose app', about: 'The lessons that the move takes, and then your own app.' },
+    fromCompose: { name: 'Move a Compose app', about: 'The lessons you need for the move, and then your own app.' },
     challenges: { name: 'Challenges', about: 'Repair a broken swarm, given only the symptom.' },
     onCall: { name: 'On call', about: 'Get paged for a new outage every day, find the cause, and fix it.' },
     review: { name: 'Review', about: 'Short tasks from lessons you’ve finished.' },
