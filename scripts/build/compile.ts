@@ -18,6 +18,7 @@ await build({
     library: 'src/library/index.ts',
     astro: 'src/publish/embeds/astro.ts',
     threads: 'src/features/rehearsal/cli/trial-threads.ts',
+    proofs: 'src/bin/shared/proof-threads.ts',
     grading: 'src/features/classroom/cli/grading-thread.ts',
   },
   plugins: [

@@ -12,6 +12,7 @@ import { intendedFailuresOf, type IntendedFailure } from './read/intended-failur
 import { loadChallenge, loadLesson } from './read/load.ts';
 import { CourseError, type Mistake } from './mistakes.ts';
 import { brokenMoves } from './read/moved-steps.ts';
+import { neededFor } from './read/needed-for.ts';
 import type { Outline } from './read/outline.ts';
 import { brokenProjectLinks } from './read/project-links.ts';
 import { isRelevant } from './read/relevant-mistakes.ts';
@@ -60,9 +61,11 @@ export const contentFolder = new CourseFolder(fileURLToPath(new URL('../../conte
 export async function loadCourse(folder = contentFolder, builtIn?: Course): Promise<Course> {
   const outline = folder.outline();
   const mistakes: Mistake[] = [];
+  const { only } = folder.options;
+  const isNeeded = only === undefined ? () => true : neededFor(only, folder, outline);
   async function loadAll<T>(ids: readonly string[], load: (id: string) => Promise<T>): Promise<T[]> {
     const loaded: T[] = [];
-    for (const id of ids)
+    for (const id of ids.filter(isNeeded))
       try {
         loaded.push(await load(id));
       } catch (error) {
@@ -80,13 +83,15 @@ export async function loadCourse(folder = contentFolder, builtIn?: Course): Prom
   const challenges = await loadAll(outline.challenges, (id) => loadChallenge(folder.challenge(id, outline)));
   // A lesson that has mistakes isn't loaded, so a link to it would look broken.
   if (mistakes.length === 0)
-    for (const find of [brokenMoves, brokenProjectLinks])
-      mistakes.push(...find(lessons, folder.root, outline.included));
+    mistakes.push(
+      ...brokenMoves(lessons, folder.root, outline.included),
+      ...brokenProjectLinks(lessons, folder.root, outline),
+    );
   mistakes.push(
     ...sharedNumbers(lessons, folder.root, outline.included),
     ...sharedNumbers(challenges, join(folder.root, 'challenges')),
   );
-  const relevant = mistakes.filter(isRelevant(folder.root, folder.options.only));
+  const relevant = mistakes.filter(isRelevant(folder.root, only));
   if (relevant.length > 0) throw new CourseError(relevant);
 
   const { isBuiltIn = false } = folder.options;

@@ -8,6 +8,7 @@ import { proveEach } from '../../course/prove/prove-course.ts';
 import { isSingleLesson } from '../../course/read/single-lesson.ts';
 import { CourseReader } from '../../publish/course-reader.ts';
 import { printFindings } from './own-labs.ts';
+import { threadsFor } from './proof-threads.ts';
 
 const hasCourseFile = (folder: string): boolean => existsSync(join(folder, 'course.yaml'));
 
@@ -48,7 +49,10 @@ export async function proveCourse({ root, only }: ProofTarget): Promise<boolean>
 /** Like `proveCourse`, for a course that has been read already. */
 export async function proveLessons(course: Course, root: string, path = root): Promise<boolean> {
   let [allPassed, isEmpty] = [true, path !== root];
-  for await (const { lesson, path: folder, mistakes, warnings, results } of proveEach(course, root, path)) {
+  for await (const { lesson, path: folder, mistakes, warnings, results } of proveEach(course, root, {
+    only: path,
+    threadsFor,
+  })) {
     const hasChecks = lesson.steps.some(({ checks }) => checks.length > 0);
     const result = hasChecks ? 'every step starts unsolved and can be solved' : 'no mistakes, and no checks yet';
     isEmpty = false;

@@ -7,6 +7,7 @@ import { Typist } from '../../blocks/terminal/typist.ts';
 import { wait, type RunnerLab, type Waiting } from '../../blocks/terminal/waiting.ts';
 import { errorLine } from '../../lessons/formats/exercise/prove.ts';
 import { asCommand, fillLine, firstHost } from '../../lessons/model/actions.ts';
+import { withoutDrills } from '../../lessons/model/drills.ts';
 import { hostAt } from '../../lessons/model/places.ts';
 import type { Lesson, ShellCommand, ShownBlock, Step } from '../../lessons/model/schema.ts';
 import type { StepLabs } from '../../lessons/run/checkpoints.ts';
@@ -184,7 +185,7 @@ function* outcomesOf(lesson: Lesson, step: Step, blocks: readonly ShownBlock[], 
   }
 
   for (const buttons of [buttonsIn('aside'), buttonsIn('body')])
-    if (buttons.length > 0 || missing.length > 0) yield* pressAll(yield* labs.at(step), buttons);
+    if (buttons.length > 0 || missing.length > 0) yield* pressAll(yield* labs.at(withoutDrills(step)), buttons);
   // A command may be meant for the time after something that the learner does on the map or in the editor.
   const early =
     step.checks.length > 0
@@ -192,7 +193,7 @@ function* outcomesOf(lesson: Lesson, step: Step, blocks: readonly ShownBlock[], 
       : [];
   const late = [...buttonsIn('afterwards'), ...early];
   if (late.length > 0 || missing.length > 0) {
-    const lab = yield* labs.at(step);
+    const lab = yield* labs.at(withoutDrills(step));
     yield* lab.run(solve(lesson, step, lab.view));
     yield* pressAll(lab, late);
   }

@@ -1,64 +1,110 @@
 import { createHash } from 'node:crypto';
 import { join, resolve } from 'node:path';
 import { withHealthyClaims } from '../../lessons/model/challenge.ts';
+import { drillOf } from '../../lessons/model/drills.ts';
 import type { Lesson } from '../../lessons/model/schema.ts';
+import { Pool, type Threads } from '../../threads/pool.ts';
 import type { DiskCache } from '../files/disk-cache.ts';
 import type { Folder } from '../files/folder.ts';
 import { folderAt } from '../files/lab-file-folder.ts';
 import type { Course } from '../index.ts';
-import { CourseError, type Mistake } from '../mistakes.ts';
 import { isSingleLesson } from '../read/single-lesson.ts';
-import { proveExperiment, resultLines } from './prove-experiments.ts';
-import { proveLesson } from './prove.ts';
+import { jobProver, type ProofJob } from './proof-jobs.ts';
+import { proveStages, stagesOf, type Part, type Proof } from './prove-lesson.ts';
 
-export interface Proof {
-  /** The lesson has passed if there are none. */
-  readonly mistakes: readonly Mistake[];
-  readonly warnings: readonly Mistake[];
-  /** What its experiments have measured, as lines to print. */
-  readonly results: readonly string[];
+export interface ProofOptions {
+  /** The folder of the only lesson or challenge to prove. */
+  readonly only?: string;
+  /** Keeps the proofs that have passed, until a lesson changes. */
+  readonly cache?: DiskCache<Proof> | undefined;
+  /** Threads that use `jobProver`, if they're worth it for this many parts and drills. */
+  readonly threadsFor?: (work: number) => Threads<ProofJob, Proof> | undefined;
+  /** Called with the number of parts that are done. */
+  readonly onProgress?: (done: number, total: number) => void;
 }
 
-/**
- * Proves a course's own lessons, guides and challenges, one after the other.
- * @param path the folder of the only one to prove
- * @param cache keeps the proofs that have passed, until a lesson changes
- */
+/** A lesson to prove. */
+interface Subject {
+  readonly lesson: Lesson;
+  readonly path: string;
+  readonly stages: readonly (readonly Part[])[];
+  readonly revision: string;
+  readonly cached: Proof | undefined;
+}
+
+/** Proves a course's own lessons, guides and challenges, and yields them in order. */
 export async function* proveEach(
   course: Course,
   root: string,
-  path = root,
-  cache?: DiskCache<Proof>,
+  { threadsFor, onProgress, ...options }: ProofOptions = {},
 ): AsyncGenerator<Proof & { lesson: Lesson; path: string }> {
-  // Lessons that a course includes from ours have no folder in it, and are proven already.
-  const own = course.lessons.filter(({ id }) => course.references.has(id));
-  const all = [
-    ...own.map((lesson) => ({ lesson, path: isSingleLesson(root) ? root : join(root, lesson.id) })),
-    ...course.guides.map((lesson) => ({ lesson, path: join(root, 'guide', lesson.id) })),
-    ...course.challenges.map((each) => ({ lesson: withHealthyClaims(each), path: join(root, 'challenges', each.id) })),
-  ];
-  for (const each of all.filter((one) => path === root || resolve(one.path) === resolve(path))) {
-    const [{ id }, folder] = [each.lesson, folderAt(each.path)];
-    const revision = cache ? revisionOf(course, id, folder) : '';
-    const cached = cache?.read(id, revision);
-    const proof = cached ?? (await proofOf(course, each.lesson, folder));
-    if (!cached && proof.mistakes.length === 0) cache?.write(id, revision, proof);
-    yield { ...each, ...proof, warnings: [...(course.warnings.get(id) ?? []), ...proof.warnings] };
+  const subjects = subjectsOf(course, root, options);
+  const unproved = subjects.filter(({ cached }) => !cached);
+  const work = unproved.reduce((sum, subject) => sum + workOf(subject), 0);
+  const threads = threadsFor?.(work);
+  const pool = new Pool(
+    jobProver((job) => subjects.find(({ path }) => path === job.path)!.lesson),
+    threads,
+  );
+  const total = unproved.flatMap(({ stages }) => stages.flat()).length;
+  let done = 0;
+
+  async function prove({ lesson: { id }, path, stages, revision }: Subject): Promise<Proof> {
+    let skipped = stages.flat().length;
+    const proof = await proveStages(stages, async (part) => {
+      const result = await pool.run({ root, isBuiltIn: course.isBuiltIn, id, path, part });
+      skipped--;
+      onProgress?.(++done, total);
+      return result;
+    });
+    done += skipped;
+    if (proof.mistakes.length === 0) options.cache?.write(id, revision, proof);
+    return proof;
+  }
+
+  const begun = new Map<Subject, Promise<Proof>>();
+  try {
+    for (const [i, subject] of subjects.entries()) {
+      // A lesson's first stage is a single part, so the other threads begin with the next lessons.
+      for (const next of subjects.slice(i, i + (threads?.count ?? 1)))
+        if (!next.cached && !begun.has(next)) begun.set(next, prove(next));
+      const { lesson, path, cached } = subject;
+      const proof = cached ?? (await begun.get(subject)!);
+      yield { lesson, path, ...proof, warnings: [...(course.warnings.get(lesson.id) ?? []), ...proof.warnings] };
+    }
+  } finally {
+    pool.close();
   }
 }
 
-async function proofOf(course: Course, lesson: Lesson, folder: Folder): Promise<Proof> {
-  try {
-    const warnings = await proveLesson(lesson, folder);
-    const results: string[] = [];
-    for (const spec of course.experiments.filter((each) => each.lesson === lesson.id))
-      results.push(...resultLines(spec, await proveExperiment(spec, folder)));
-    return { mistakes: [], warnings, results };
-  } catch (error) {
-    if (!(error instanceof CourseError)) throw error;
-    return { mistakes: error.mistakes, warnings: [], results: [] };
-  }
+function subjectsOf(course: Course, root: string, { only = root, cache }: ProofOptions): Subject[] {
+  // Lessons that a course includes from ours have no folder in it, and are proven already.
+  const own = course.lessons.filter(({ id }) => course.references.has(id));
+  return [
+    ...own.map((lesson) => ({ lesson, path: isSingleLesson(root) ? root : join(root, lesson.id) })),
+    ...course.guides.map((lesson) => ({ lesson, path: join(root, 'guide', lesson.id) })),
+    ...course.challenges.map((each) => ({ lesson: withHealthyClaims(each), path: join(root, 'challenges', each.id) })),
+  ]
+    .filter(({ path }) => only === root || resolve(path) === resolve(only))
+    .map(({ lesson, path }) => {
+      const revision = cache ? revisionOf(course, lesson.id, folderAt(path)) : '';
+      const experiments = course.experiments.filter((each) => each.lesson === lesson.id);
+      return {
+        lesson,
+        path,
+        stages: stagesOf(lesson, experiments),
+        revision,
+        cached: cache?.read(lesson.id, revision),
+      };
+    });
 }
+
+/** A project's drills run again for each of its alternatives. */
+const workOf = ({ lesson, stages }: Subject): number =>
+  lesson.steps.reduce(
+    (sum, { checks, alternatives = [] }) => sum + checks.filter(drillOf).length * alternatives.length,
+    stages.flat().length,
+  );
 
 /** A hash of all that a proof depends on: the lesson's own files, and what it takes from its course. */
 function revisionOf({ published }: Course, id: string, folder: Folder): string {

@@ -1,3 +1,4 @@
+import { withDrillsFor, withoutDrills } from '../../lessons/model/drills.ts';
 import type { StepLabs } from '../../lessons/run/checkpoints.ts';
 import { UnendedError, type CommandResult, type LabWork, type LocalLab } from '../../lessons/run/local-lab.ts';
 import { outputsOf } from '../../lessons/run/outputs.ts';
@@ -14,35 +15,49 @@ export interface Failure {
 /** How long a near miss is watched after its last action, in virtual microseconds. */
 const watched = 20_000_000;
 
-/** Runs a step's alternatives, near misses, claims and outputs. The lesson's solutions must be known to work. */
-export function* testStep(lesson: Lesson, step: Step, labs: StepLabs): LabWork<Failure[]> {
+/** One alternative or near miss by its index, or all claims or outputs of a step. */
+export type Test =
+  | { readonly list: 'alternatives' | 'nearMisses'; readonly index: number }
+  | { readonly list: 'expects' | 'outputs' };
+
+export const testsOf = (step: Step): Test[] => [
+  ...(['alternatives', 'nearMisses'] as const).flatMap((list) =>
+    (step[list] ?? []).map((_, index) => ({ list, index })),
+  ),
+  ...(['expects', 'outputs'] as const).flatMap((list) => (step[list] ? { list } : [])),
+];
+
+/** The lesson's solutions must be known to work. */
+export function* runTest(lesson: Lesson, step: Step, test: Test, labs: StepLabs): LabWork<Failure[]> {
   const failures: Failure[] = [];
-  function* test(list: Failure['list'], key: Failure['key'], work: LabWork<string | undefined>): LabWork<void> {
+  function* attempt(key: Failure['key'], work: LabWork<string | undefined>): LabWork<void> {
     try {
       const message = yield* work;
-      if (message !== undefined) failures.push({ list, key, message });
+      if (message !== undefined) failures.push({ list: test.list, key, message });
     } catch (error) {
       if (!(error instanceof UnendedError)) throw error;
-      failures.push({ list, key, message: error.what.en });
+      failures.push({ list: test.list, key, message: error.what.en });
     }
   }
-  for (const [i, each] of (step.alternatives ?? []).entries())
-    yield* test('alternatives', i, testAlternative(lesson, step, yield* labs.at(step), each));
-  for (const [i, each] of (step.nearMisses ?? []).entries())
-    yield* test('nearMisses', i, testNearMiss(lesson, step, yield* labs.at(step), each));
-
-  // The claims for the end of a step share a lab, so that one can prepare the next.
-  let solved: LocalLab | undefined;
-  for (const [i, claim] of (step.expects ?? []).entries()) {
-    const lab = claim.at === 'start' ? yield* labs.at(step) : (solved ??= yield* labAfter(lesson, step, labs));
-    yield* test('expects', i, testClaim(lesson, lab, claim, `claim${i}`));
+  if (test.list === 'alternatives')
+    yield* attempt(test.index, testAlternative(lesson, step, yield* labs.at(step), step.alternatives![test.index]!));
+  else if (test.list === 'nearMisses')
+    yield* attempt(test.index, testNearMiss(lesson, step, labs, step.nearMisses![test.index]!));
+  else if (test.list === 'outputs')
+    for (const name of Object.keys(step.outputs!)) yield* attempt(name, testOutput(lesson, step, name));
+  else {
+    // The claims for the end of a step share a lab, so that one can prepare the next.
+    let solved: LocalLab | undefined;
+    for (const [i, claim] of step.expects!.entries()) {
+      const lab = claim.at === 'start' ? yield* labs.at(step) : (solved ??= yield* labAfter(lesson, step, labs));
+      yield* attempt(i, testClaim(lesson, lab, claim, `claim${i}`));
+    }
   }
-  for (const name of Object.keys(step.outputs ?? {})) yield* test('outputs', name, testOutput(lesson, step, name));
   return failures;
 }
 
 function* labAfter(lesson: Lesson, step: Step, labs: StepLabs): LabWork<LocalLab> {
-  const lab = yield* labs.at(step);
+  const lab = yield* labs.at(withoutDrills(step));
   yield* lab.run(solve(lesson, step, lab.view));
   return lab;
 }
@@ -62,7 +77,15 @@ function* testAlternative(
 /** A message as the learner reads it: without the backticks around code. */
 export const withoutMarkup = (message: string): string => message.replaceAll('`', '');
 
-function* testNearMiss(lesson: Lesson, step: Step, lab: LocalLab, miss: NearMiss): LabWork<string | undefined> {
+/** One check that fails is proof enough, so the other drills only run if that one doesn't. */
+function* testNearMiss(lesson: Lesson, step: Step, labs: StepLabs, miss: NearMiss): LabWork<string | undefined> {
+  const reduced = withDrillsFor(step, miss.unmet);
+  const message = yield* tryNearMiss(lesson, reduced, yield* labs.at(reduced), miss);
+  if (message === undefined || reduced.checks.length === step.checks.length) return message;
+  return yield* tryNearMiss(lesson, step, yield* labs.at(step), miss);
+}
+
+function* tryNearMiss(lesson: Lesson, step: Step, lab: LocalLab, miss: NearMiss): LabWork<string | undefined> {
   // The page marks a step as solved for good at the first moment when its checks hold.
   let wasSolved = false;
   const watch = (): boolean => (wasSolved ||= lab.tracker.standing.met);

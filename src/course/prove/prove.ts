@@ -1,40 +1,30 @@
 import { restartsHost, runsUntilStopped } from '../../blocks/commands.ts';
 import { advanceTo } from '../../lab/index.ts';
-import { StepLabs } from '../../lessons/run/checkpoints.ts';
 import { prove, solvedBefore, type Problem } from '../../lessons/formats/exercise/prove.ts';
 import { endless, type LabWork } from '../../lessons/run/local-lab.ts';
 import { reviewedStep, reviewTasks } from '../../lessons/model/review-task.ts';
 import type { Lesson, ShownBlock, Step } from '../../lessons/model/schema.ts';
 import { startOf } from '../../lessons/model/starts.ts';
 import type { Folder } from '../files/folder.ts';
-import { openOptionalYaml } from '../lab/lab-file.ts';
-import { Mistakes, type Mistake } from '../mistakes.ts';
+import { Mistakes } from '../mistakes.ts';
 import { reopenLab } from '../read/lab-yaml.ts';
 import { dockerCommandsIn } from '../../shell/invocations.ts';
-import { adviceOnTask, tryBlocks } from './prove-blocks.ts';
-import { testStep, type Failure } from './prove-tests.ts';
+import { adviceOnTask } from './prove-blocks.ts';
 import { missingRun } from '../read/shown-commands.ts';
 import type { Path, YamlFile } from '../files/yaml-file.ts';
 
 /**
- * Works through a lesson, or a challenge as one, as a learner would. Then runs its Run buttons, tests and
- * outputs, and solves the variants of its review task.
- * @returns warnings about checks that may do nothing, and commands that fail but may be meant to
- * @throws CourseError if a set-up, a button or a test fails, or a step is solved on arrival or not by its solution
+ * Works through a lesson, or a challenge as one, as a learner would.
+ * @throws CourseError if a set-up fails, or a step is solved on arrival or not by its solution
  */
-export async function proveLesson(lesson: Lesson, folder: Folder): Promise<Mistake[]> {
-  const [mistakes, warnings] = [new Mistakes(), new Mistakes()];
-  const open = (file: string): YamlFile =>
-    file === 'lab.yaml' ? reopenLab(folder, mistakes, startOf(lesson.start)) : openOptionalYaml(folder, file, mistakes);
-  const report = (file: string, path: Path, message: string): void => open(file).report(path, message);
-
-  const doubts: Problem[] = [];
-  for (const problem of await finish(prove({ lesson, run: [] }, doubts))) {
+export async function proveSolutions(lesson: Lesson, folder: Folder): Promise<void> {
+  const mistakes = new Mistakes();
+  for (const problem of await finish(prove({ lesson, run: [] }))) {
     const captions = captionsOf(problem, lesson);
     for (const { file, line } of captions) mistakes.add({ file: folder.pathOf(file), line, message: unshownCaption });
     if (captions.length > 0) continue;
     const { path, message, command, step } = explain(problem, lesson);
-    const yaml = open('lab.yaml');
+    const yaml = reopenLab(folder, mistakes, startOf(lesson.start));
     const isShown = command !== undefined && path.at(-1) === 'solution' && valueAt(yaml, path) === undefined;
     const buttons = isShown ? buttonsFor(command, step) : [];
     for (const { file, line } of buttons) mistakes.add({ file: folder.pathOf(file), line, message });
@@ -46,19 +36,6 @@ export async function proveLesson(lesson: Lesson, folder: Folder): Promise<Mista
     if (problem.taskError !== undefined) break;
   }
   mistakes.throwIfAny();
-  for (const { path, message } of doubts.map((each) => explain(each, lesson)))
-    reopenLab(folder, warnings, startOf(lesson.start)).report(path, message);
-
-  const labs = new StepLabs(lesson, 'proof');
-  for (const step of lesson.steps) {
-    for (const failure of await finish(testStep(lesson, step, labs)))
-      report(...placeOf(failure, lesson, step), failure.message);
-    for (const { block, message, isMistake } of await finish(tryBlocks(lesson, step, labs)))
-      (isMistake ? mistakes : warnings).add({ file: folder.pathOf(block.file), line: block.line, message });
-  }
-  for (const { path, message } of await proveVariants(lesson)) report('lab.yaml', path, message);
-  mistakes.throwIfAny();
-  return warnings.all;
 }
 
 /** The problems of the variants of a lesson's review task. */
@@ -155,13 +132,3 @@ const buttonsFor = (command: string, step: Step | undefined): ShownBlock[] =>
     (blocks) =>
       blocks.find((block) => block.part === 'body' && 'command' in block && block.command.line === command) ?? [],
   );
-
-function placeOf({ list, key }: Failure, { kind }: Lesson, step: Step): [file: string, Path] {
-  if (list === 'outputs') return ['lab.yaml', ['steps', step.id, list, key]];
-  if (kind !== 'challenge') return ['tests.yaml', [step.id, list, key]];
-  if (list === 'alternatives') return ['lab.yaml', ['solutions']];
-  if (list === 'nearMisses') return ['tests.yaml', [list, key]];
-  // A challenge's claims are its symptoms, followed by those about a healthy swarm.
-  const symptoms = step.expects!.filter(({ at }) => at === 'start').length;
-  return ['tests.yaml', Number(key) < symptoms ? ['symptoms', key] : ['healthy', Number(key) - symptoms]];
-}

@@ -60,7 +60,7 @@ export interface CourseOptions {
   readonly withoutDrafts?: boolean;
   /** Whether a class server will serve it, which needs the feature `teach`. */
   readonly isForClass?: boolean;
-  /** The folder of the only lesson or challenge that matters. Others that have mistakes are left out. */
+  /** The folder of the only lesson or challenge that matters. Others are left out, unless it needs them. */
   readonly only?: string | undefined;
   /** Keeps the parsed lessons for later builds. */
   readonly cache?: DiskCache<unknown> | undefined;

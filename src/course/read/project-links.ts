@@ -2,9 +2,9 @@ import { join, relative } from 'node:path';
 import type { Lesson } from '../../lessons/model/schema.ts';
 import { suggest } from '../../text/nearest.ts';
 import type { Mistake } from '../mistakes.ts';
+import type { Outline } from './outline.ts';
 
-function problemsOf(lesson: Lesson, lessons: readonly Lesson[]): string[] {
-  const ids = lessons.map(({ id }) => id);
+function problemsOf(lesson: Lesson, lessons: readonly Lesson[], ids: readonly string[]): string[] {
   const taught = new Set(lesson.steps.flatMap(({ checks }) => checks.flatMap(({ taughtIn = [] }) => taughtIn)));
   const problems = [...taught]
     .filter((id) => !ids.includes(id))
@@ -20,12 +20,12 @@ function problemsOf(lesson: Lesson, lessons: readonly Lesson[]): string[] {
 export const brokenProjectLinks = (
   lessons: readonly Lesson[],
   parent: string,
-  included: ReadonlyMap<string, unknown>,
+  { lessons: ids, included }: Pick<Outline, 'lessons' | 'included'>,
 ): Mistake[] =>
   lessons
     .filter(({ id }) => !included.has(id))
     .flatMap((lesson) =>
-      problemsOf(lesson, lessons).map((message) => ({
+      problemsOf(lesson, lessons, ids).map((message) => ({
         file: relative('', join(parent, lesson.id, 'lab.yaml')),
         line: 1,
         message,

@@ -1,8 +1,9 @@
 import { createLab, type Lab, type Script, type View } from '../../lab/index.ts';
 import { LocalLab, type LabWork } from './local-lab.ts';
+import { withoutDrills } from '../model/drills.ts';
 import type { Lesson, Step } from '../model/schema.ts';
 import { headerFor } from '../model/starts.ts';
-import { begin, solve, walkthroughTo, type Walkthrough } from './walkthrough.ts';
+import { begin, setUp, solve, type Walkthrough } from './walkthrough.ts';
 
 /** A moment of a lab, from which any number of copies can be made. */
 export interface Checkpoint {
@@ -62,7 +63,7 @@ export class StepLabs {
   *#toNextStep(view: View): Walkthrough<View> {
     const lesson = this.#lesson;
     const [current, next] = [lesson.steps[this.#checkpoints.length - 1], lesson.steps[this.#checkpoints.length]!];
-    if (!current) return yield* walkthroughTo(lesson, next.id, view);
-    return yield* begin(lesson, next, yield* solve(lesson, current, view));
+    const now = current ? yield* solve(lesson, current, view) : yield* setUp(lesson, view);
+    return yield* begin(lesson, next, now, withoutDrills(next));
   }
 }

@@ -66,12 +66,17 @@ export function* solvePrepared(lesson: Lesson, view: View): Walkthrough<View> {
   return now;
 }
 
+/** All that comes before a lesson's first step. */
+export function* setUp(lesson: Lesson, view: View): Walkthrough<View> {
+  return yield* solvePrepared(lesson, yield* perform(lesson, lesson.setup ?? [], 'setup', view));
+}
+
 /**
  * Brings a new lab to the beginning of a step: performs the lesson's set-up, then begins and solves each earlier step.
  * @throws Error when the lesson has no such step
  */
 export function* walkthroughTo(lesson: Lesson, stepId: string, view: View): Walkthrough<View> {
-  let now = yield* solvePrepared(lesson, yield* perform(lesson, lesson.setup ?? [], 'setup', view));
+  let now = yield* setUp(lesson, view);
   for (const step of lesson.steps) {
     if (step.id === stepId) return yield* begin(lesson, step, now);
     now = yield* solve(lesson, step, yield* begin(lesson, step, now, withoutDrills(step)));

@@ -4,7 +4,8 @@ import { packageVersion } from '../../cli/package-folder.ts';
 import { DiskCache } from '../../course/files/disk-cache.ts';
 import { readLabName } from '../../course/files/names.ts';
 import { CourseError, Mistakes, type Mistake } from '../../course/mistakes.ts';
-import { proveEach, type Proof } from '../../course/prove/prove-course.ts';
+import { proveEach } from '../../course/prove/prove-course.ts';
+import type { Proof } from '../../course/prove/prove-lesson.ts';
 import { isSingleLesson } from '../../course/read/single-lesson.ts';
 import { embeddableIn } from '../../lessons/model/embeddable.ts';
 import { CourseReader } from '../course-reader.ts';
@@ -107,7 +108,7 @@ export class OwnLessons {
       const { warnings: ofTranslations, ...editions } = await reader.read();
       const { course } = editions;
       warnings.push(...ofTranslations, ...reader.drafts().map((id) => unlisted(root, id)));
-      for await (const proof of proveEach(course, root, root, cacheIn<Proof>(this.#cache, 'proofs'))) {
+      for await (const proof of proveEach(course, root, { cache: cacheIn<Proof>(this.#cache, 'proofs') })) {
         mistakes.push(...proof.mistakes);
         warnings.push(...proof.warnings);
       }

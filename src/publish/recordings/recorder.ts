@@ -4,7 +4,7 @@ import type { DiskCache } from '../../course/files/disk-cache.ts';
 import type { Folder } from '../../course/files/folder.ts';
 import { folderAt } from '../../course/files/lab-file-folder.ts';
 import type { Course } from '../../course/index.ts';
-import { proveLesson } from '../../course/prove/prove.ts';
+import { proveLesson } from '../../course/prove/prove-lesson.ts';
 import { isSingleLesson } from '../../course/read/single-lesson.ts';
 import { folderOf } from '../../lessons/model/folder.ts';
 import { embeddableIn } from '../../lessons/model/embeddable.ts';

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { DiskFolder } from '../../../src/course/files/disk-folder.ts';
 import { contentFolder, loadCourse } from '../../../src/course/index.ts';
 import { loadChallenge } from '../../../src/course/read/load.ts';
-import { proveLesson } from '../../../src/course/prove/prove.ts';
+import { proveLesson } from '../../../src/course/prove/prove-lesson.ts';
 import { asLesson } from '../../../src/lessons/model/challenge.ts';
 import { challenge, challengeLab, writeCourse, type Files } from './sample.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { MemoryFolder } from '../../../src/course/files/memory-folder.ts';
-import { proveLesson } from '../../../src/course/prove/prove.ts';
+import { proveLesson } from '../../../src/course/prove/prove-lesson.ts';
 import { readLessonFolder } from '../../../src/course/read/lesson-folder.ts';
 import { fullBuilder } from '../../../src/lessons/formats/full-builder.ts';
 import { labFile } from './sample.ts';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { DiskFolder } from '../../../src/course/files/disk-folder.ts';
 import { CourseFolder, loadCourse } from '../../../src/course/index.ts';
-import { proveLesson } from '../../../src/course/prove/prove.ts';
+import { proveLesson } from '../../../src/course/prove/prove-lesson.ts';
 import { lab, mistakesOf, text, writeCourse, type Files } from './sample.ts';
 
 async function prove(changes: Files): Promise<string[]> {

@@ -3,7 +3,7 @@ import { join, relative } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { DiskFolder } from '../../../src/course/files/disk-folder.ts';
 import { CourseError } from '../../../src/course/index.ts';
-import { proveLesson } from '../../../src/course/prove/prove.ts';
+import { proveLesson } from '../../../src/course/prove/prove-lesson.ts';
 import { allNodes } from '../../../src/lessons/model/document.ts';
 import { CourseReader, type Editions } from '../../../src/publish/course-reader.ts';
 import { Recorder, revisionOf } from '../../../src/publish/recordings/recorder.ts';
