@@ -1,7 +1,7 @@
 import { advanceTo, createLab, type Input } from '../../../src/lab/index.ts';
 import { asInput } from '../../../src/lessons/model/actions.ts';
 import { hasDrills, withoutDrills } from '../../../src/lessons/model/drills.ts';
-import type { Lesson } from '../../../src/lessons/model/schema.ts';
+import type { Lesson, Step } from '../../../src/lessons/model/schema.ts';
 import { headerFor } from '../../../src/lessons/model/starts.ts';
 import { LocalLab, type LabWork } from '../../../src/lessons/run/local-lab.ts';
 import { begin, perform } from '../../../src/lessons/run/walkthrough.ts';
@@ -9,14 +9,17 @@ import type { SharedLab } from '../../../src/sharing/index.ts';
 
 const second = 1_000_000;
 
+/** Lets time pass before an input. */
+export type Pause = (local: LocalLab, step: Step, next: Input) => LabWork<void>;
+
 /** Solves a lesson in terminals. For each step, returns the lab that a learner's page stores once its goal is met. */
-export async function typedSolutions(lesson: Lesson): Promise<Map<string, SharedLab>> {
+export async function typedSolutions(lesson: Lesson, pause?: Pause): Promise<Map<string, SharedLab>> {
   const solutions = new Map<string, SharedLab>();
-  for (const lab of solve(lesson, solutions)) await advanceTo(lab, lab.now);
+  for (const lab of solve(lesson, solutions, pause)) await advanceTo(lab, lab.now);
   return solutions;
 }
 
-function* solve(lesson: Lesson, solutions: Map<string, SharedLab>): LabWork<void> {
+function* solve(lesson: Lesson, solutions: Map<string, SharedLab>, pause?: Pause): LabWork<void> {
   const local = new LocalLab(createLab(headerFor(lesson)));
   const { lab } = local;
   yield* local.run(perform(lesson, lesson.setup ?? [], 'setup', local.view));
@@ -34,7 +37,11 @@ function* solve(lesson: Lesson, solutions: Map<string, SharedLab>): LabWork<void
     for (const [i, action] of step.solution.entries()) {
       isSolved();
       if (typeof action === 'object' && 'until' in action) yield* local.run(perform(lesson, [action], '', local.view));
-      else yield* type(local, asInput(lesson, action, local.view, `${step.id}.${i}`), isSolved);
+      else {
+        const input = asInput(lesson, action, local.view, `${step.id}.${i}`);
+        if (pause) yield* pause(local, step, input);
+        yield* type(local, input, isSolved);
+      }
     }
     mayBeSolved = true;
     yield* local.advance(1800 * second, isSolved);
