@@ -7,6 +7,12 @@ export const busy = (): number => {
   return (user + system) / 1000;
 };
 
+/** The same for the whole process, where other threads compile code and collect garbage. */
+export const busyInAllThreads = (): number => {
+  const { user, system } = process.cpuUsage();
+  return (user + system) / 1000;
+};
+
 /** The cost of some work. */
 export interface Cost {
   /** CPU time of this thread in milliseconds, garbage collection included. */
