@@ -1,10 +1,10 @@
-/** A hash of four 32-bit words over every character of every part. Not cryptographic: a lab has no secrets. */
-export function mix(seed: string, ...parts: readonly (string | number)[]): Uint32Array {
-  let a = 0x9e3779b9;
-  let b = 0x243f6a88;
-  let c = 0xb7e15162;
-  let d = 0xdeadbeef;
-  const text = [seed, ...parts].join('\u0000');
+type Words = readonly [number, number, number, number];
+
+const INITIAL: Words = [0x9e3779b9 | 0, 0x243f6a88, 0xb7e15162 | 0, 0xdeadbeef | 0];
+
+/** The state of a hash after more text. */
+function absorb(state: Words, text: string): Words {
+  let { 0: a, 1: b, 2: c, 3: d } = state;
   for (let i = 0; i < text.length; i++) {
     const k = text.charCodeAt(i);
     a = b ^ Math.imul(a ^ k, 597399067);
@@ -12,15 +12,34 @@ export function mix(seed: string, ...parts: readonly (string | number)[]): Uint3
     c = d ^ Math.imul(c ^ k, 951274213);
     d = a ^ Math.imul(d ^ k, 2716044179);
   }
-  const words = new Uint32Array([a, b, c, d]);
-  for (let round = 0; round < 4; round++)
-    for (let i = 0; i < 4; i++) {
-      let x = (words[i] as number) ^ (words[(i + 1) & 3] as number);
-      x = Math.imul(x ^ (x >>> 16), 0x85ebca6b);
-      x = Math.imul(x ^ (x >>> 13), 0xc2b2ae35);
-      words[i] = x ^ (x >>> 16);
-    }
-  return words;
+  return [a, b, c, d];
+}
+
+function scramble(word: number): number {
+  let x = Math.imul(word ^ (word >>> 16), 0x85ebca6b);
+  x = Math.imul(x ^ (x >>> 13), 0xc2b2ae35);
+  return x ^ (x >>> 16);
+}
+
+function finish(state: Words): Words {
+  let { 0: a, 1: b, 2: c, 3: d } = state;
+  for (let round = 0; round < 4; round++) {
+    a = scramble(a ^ b);
+    b = scramble(b ^ c);
+    c = scramble(c ^ d);
+    d = scramble(d ^ a);
+  }
+  return [a >>> 0, b >>> 0, c >>> 0, d >>> 0];
+}
+
+/** A hash of four 32-bit words over every character of every part. Not cryptographic: a lab has no secrets. */
+export const mix = (seed: string, ...parts: readonly (string | number)[]): Words =>
+  finish(absorb(INITIAL, [seed, ...parts].join('\u0000')));
+
+/** The draws of one kind and owner: how many there were, and the hash of all parts but their number. */
+interface Series {
+  count: number;
+  readonly state: Words;
 }
 
 /**
@@ -30,7 +49,8 @@ export function mix(seed: string, ...parts: readonly (string | number)[]): Uint3
 export class Chance {
   readonly #seed: string;
   readonly #known: Map<string, string>;
-  #counts = new Map<string, number>();
+  /** By kind and owner. */
+  readonly #series = new Map<string, Map<string, Series>>();
 
   /** @param known IDs that owners get first, by kind and owner: `node/swarm-worker1`; each is given once */
   constructor(seed: string, known = new Map<string, string>()) {
@@ -38,16 +58,18 @@ export class Chance {
     this.#known = known;
   }
 
-  #draw(kind: string, owner: string): Uint32Array {
-    const key = `${kind}\u0000${owner}`;
-    const n = this.#counts.get(key) ?? 0;
-    this.#counts.set(key, n + 1);
-    return mix(this.#seed, kind, owner, n);
+  #draw(kind: string, owner: string): Words {
+    let owners = this.#series.get(kind);
+    if (!owners) this.#series.set(kind, (owners = new Map<string, Series>()));
+    let series = owners.get(owner);
+    if (!series)
+      owners.set(owner, (series = { count: 0, state: absorb(INITIAL, `${this.#seed}\0${kind}\0${owner}\0`) }));
+    return finish(absorb(series.state, String(series.count++)));
   }
 
   /** A fraction in [0, 1). */
   fraction(kind: string, owner: string): number {
-    return (this.#draw(kind, owner)[0] as number) / 4294967296;
+    return this.#draw(kind, owner)[0] / 4294967296;
   }
 
   /** A whole number in [0, below). */
@@ -86,7 +108,7 @@ export class Chance {
 }
 
 /** `count` words; after the first four, more are hashed from those before. */
-function words(from: Uint32Array, count: number): number[] {
+function words(from: Words, count: number): number[] {
   const all: number[] = [];
   for (let last = from; all.length < count;) {
     if (all.length > 0 && all.length % 4 === 0) last = mix(all.slice(-4).join(), all.length);
@@ -98,7 +120,7 @@ function words(from: Uint32Array, count: number): number[] {
 const digitsOf36 = '0123456789abcdefghijklmnopqrstuvwxyz';
 
 /** Takes as many digits from each word as are equally likely. */
-function digits(from: Uint32Array, base: 16 | 36, length: number): string {
+function digits(from: Words, base: 16 | 36, length: number): string {
   const each = base === 16 ? 8 : 5;
   let out = '';
   for (const word of words(from, Math.ceil(length / each))) {

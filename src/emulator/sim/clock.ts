@@ -18,6 +18,11 @@ interface Timer {
   run: (() => void) | undefined;
 }
 
+interface Ready {
+  readonly run: () => void;
+  next: Ready | undefined;
+}
+
 /** A real import that virtual time waits for (see `load`). It stays open until an attempt has succeeded. */
 export interface Hold {
   start: () => PromiseLike<unknown>;
@@ -39,8 +44,9 @@ export class Clock {
   readonly budget: Budget;
   #now: Micros;
   #seq = 0;
-  #ready: (() => void)[] = [];
-  #readyHead = 0;
+  /** The ends of the queue of `soon` work. */
+  #firstReady: Ready | undefined;
+  #lastReady: Ready | undefined;
   #timers: Timer[] = [];
   #holds: Hold[] = [];
   #steps = 0;
@@ -71,7 +77,10 @@ export class Clock {
 
   /** Runs `work` at the present instant, after the piece of work under way. */
   soon(work: () => void): void {
-    this.#ready.push(this.trace?.bind(work) ?? work);
+    const ready: Ready = { run: this.trace?.bind(work) ?? work, next: undefined };
+    if (this.#lastReady) this.#lastReady.next = ready;
+    else this.#firstReady = ready;
+    this.#lastReady = ready;
   }
 
   /**
@@ -103,7 +112,7 @@ export class Clock {
 
   /** The instant of the next piece of work; undefined when nothing is scheduled. */
   next(): Micros | undefined {
-    if (this.#readyHead < this.#ready.length) return this.#now;
+    if (this.#firstReady) return this.#now;
     while (this.#timers[0] && !this.#timers[0].run) pop(this.#timers);
     return this.#timers[0]?.at;
   }
@@ -119,13 +128,11 @@ export class Clock {
     const next = this.next();
     if (next === undefined || next > limit) return false;
     this.#steps++;
-    if (this.#readyHead < this.#ready.length) {
-      const work = this.#ready[this.#readyHead++] as () => void;
-      if (this.#readyHead === this.#ready.length) {
-        this.#ready = [];
-        this.#readyHead = 0;
-      }
-      work();
+    const ready = this.#firstReady;
+    if (ready) {
+      this.#firstReady = ready.next;
+      if (!ready.next) this.#lastReady = undefined;
+      ready.run();
       return true;
     }
     const timer = pop(this.#timers) as Timer;
@@ -212,7 +219,12 @@ export interface Resume<T> {
  */
 export type Wait<T> = (resume: Resume<T>, clock: Clock) => Cancel | undefined;
 
-/** A coroutine: a generator that yields waits and in the end returns a T. Compose with `yield*`. */
+/**
+ * A coroutine: a generator that yields waits and in the end returns a T. Compose with `yield*`.
+ *
+ * Don't declare a generator function for each request or process. V8 gives every one a prototype of its own, which is slow
+ * to make and slows down all code that resumes coroutines.
+ */
 export type Co<T> = Generator<Wait<unknown>, T, unknown>;
 
 /** Waits until `start`'s resume is called; its value is the result, its error is thrown. */
@@ -222,7 +234,7 @@ export function* wait<T>(start: Wait<T>): Co<T> {
 
 /** Waits for a span of virtual time. */
 export function* sleep(clock: Clock, span: Micros, isCountdown = false): Co<void> {
-  yield (resume) => clock.after(span, () => resume.value(undefined), isCountdown);
+  yield (resume) => clock.after(span, resume.value as () => void, isCountdown);
 }
 
 /** Runs a coroutine for at most `limit`. After that it is killed, and the result is what `late` returns or throws. */
@@ -372,7 +384,8 @@ class Running<T> implements Routine {
   /** Continues with the result of the last wait, up to the next wait that does not end immediately. */
   go(resumed: Settled<unknown>): void {
     const { trace, context, budget, now } = this.#clock;
-    const [account, outerAccount] = [this.#account, budget.account];
+    const account = this.#account;
+    const outerAccount = budget.account;
     if (account.instant !== now) account.steps = 0;
     account.instant = now;
     budget.account = account;
@@ -429,15 +442,9 @@ class Running<T> implements Routine {
 
   /** Starts a wait; returns its outcome if it ends immediately. */
   #start(wait: Wait<unknown>): Settled<unknown> | undefined {
-    const end = (outcome: Settled<unknown>): void => {
-      if (this.#wait !== resume) return;
-      this.#wait = undefined;
-      if (this.stopped) this.#held = outcome;
-      else this.#resume(outcome);
-    };
     const resume: Resume<unknown> = {
-      value: (value) => end({ ok: true, value }),
-      error: (error) => end({ ok: false, error }),
+      value: (value) => this.#settle(resume, { ok: true, value }),
+      error: (error) => this.#settle(resume, { ok: false, error }),
     };
     this.#wait = resume;
     this.waiting = this.#starting = true;
@@ -450,6 +457,13 @@ class Running<T> implements Routine {
     if (!error) return this.#early;
     this.#endWait();
     return error;
+  }
+
+  #settle(wait: Resume<unknown>, outcome: Settled<unknown>): void {
+    if (this.#wait !== wait) return;
+    this.#wait = undefined;
+    if (this.stopped) this.#held = outcome;
+    else this.#resume(outcome);
   }
 
   /** Continues at the present instant, after the present piece of work. */
@@ -494,20 +508,32 @@ class Running<T> implements Routine {
   }
 }
 
+interface Subscription<T> {
+  /** Undefined once it's cancelled. */
+  listener: ((value: T) => void) | undefined;
+}
+
 /**
  * A list of listeners. `emit` calls them at once, in the order in which they subscribed, except those that were
  * cancelled in the meantime.
  */
 export class Signal<T> {
-  #listeners = new Set<(value: T) => void>();
+  readonly #subscriptions = new Set<Subscription<T>>();
+  /** A copy that `emit` can go through while listeners come and go. Undefined after they did. */
+  #listed: readonly Subscription<T>[] | undefined;
 
   subscribe(listener: (value: T) => void): Cancel {
-    const entry = (value: T): void => listener(value);
-    this.#listeners.add(entry);
-    return () => this.#listeners.delete(entry);
+    const subscription: Subscription<T> = { listener };
+    this.#subscriptions.add(subscription);
+    this.#listed = undefined;
+    return () => {
+      this.#subscriptions.delete(subscription);
+      subscription.listener = this.#listed = undefined;
+    };
   }
 
   emit(value: T): void {
-    for (const listener of [...this.#listeners]) if (this.#listeners.has(listener)) listener(value);
+    this.#listed ??= [...this.#subscriptions];
+    for (const { listener } of this.#listed) listener?.(value);
   }
 }

@@ -49,7 +49,8 @@ export function sha256(message: Uint8Array): string {
   for (let at = 0; at < view.byteLength; at += 64) {
     for (let i = 0; i < 16; i++) w[i] = view.getInt32(at + i * 4);
     for (let i = 16; i < 64; i++) {
-      const [x = 0, y = 0] = [w[i - 15], w[i - 2]];
+      const x = w[i - 15]!;
+      const y = w[i - 2]!;
       w[i] =
         ((rotr(x, 7) ^ rotr(x, 18) ^ (x >>> 3)) +
           (rotr(y, 17) ^ rotr(y, 19) ^ (y >>> 10)) +
@@ -61,7 +62,14 @@ export function sha256(message: Uint8Array): string {
     for (let i = 0; i < 64; i++) {
       const t1 = (z + (rotr(e, 6) ^ rotr(e, 11) ^ rotr(e, 25)) + ((e & f) ^ (~e & g)) + (k[i] ?? 0) + (w[i] ?? 0)) | 0;
       const t2 = ((rotr(a, 2) ^ rotr(a, 13) ^ rotr(a, 22)) + ((a & b) ^ (a & c) ^ (b & c))) | 0;
-      [z, g, f, e, d, c, b, a] = [g, f, e, (d + t1) | 0, c, b, a, (t1 + t2) | 0];
+      z = g;
+      g = f;
+      f = e;
+      e = (d + t1) | 0;
+      d = c;
+      c = b;
+      b = a;
+      a = (t1 + t2) | 0;
     }
     [a, b, c, d, e, f, g, z].forEach((word, i) => (h[i] = ((h[i] ?? 0) + word) | 0));
   }

@@ -205,5 +205,16 @@ describe('a list of listeners', () => {
     const leave = signal.subscribe(() => heard.push('leaver'));
     signal.emit(1);
     expect(heard).toEqual([]);
+    signal.emit(2);
+    expect(heard).toEqual(['newcomer']);
+  });
+
+  it('calls a listener that came after the last value', () => {
+    const signal = new Signal<number>();
+    const heard: number[] = [];
+    signal.emit(1);
+    signal.subscribe((value) => heard.push(value));
+    signal.emit(2);
+    expect(heard).toEqual([2]);
   });
 });
