@@ -218,17 +218,24 @@ function* runSimple(sh: Shell, node: Command, io: Io): Co<number> {
     }
     sh.vars.set('_', words.at(-1) ?? '');
     const run = sh.functions.has(name) ? callFunction : builtinOf(sh, name) ? callBuiltin : undefined;
-    if (run)
-      return yield* withAssignments(sh, assignments, files, function* () {
-        yield* trace(sh, io, assignments, words);
-        return yield* run(sh, words, files);
-      });
+    if (run) return yield* withAssignments(sh, assignments, files, () => runTraced(sh, run, assignments, words, files));
     const env = yield* environment(sh, assignments, files);
     yield* trace(sh, io, assignments, words, env);
     return yield* runProgram(sh, words, env, files);
   } finally {
     for (const file of opened) file.close();
   }
+}
+
+function* runTraced(
+  sh: Shell,
+  run: typeof callBuiltin,
+  assignments: readonly Assignment[],
+  words: readonly string[],
+  io: Io,
+): Co<number> {
+  yield* trace(sh, io, assignments, words);
+  return yield* run(sh, words, io);
 }
 
 /** Starts a simple command without waiting for it if it is a program; returns undefined for other commands. */

@@ -53,11 +53,11 @@ export function fork(sh: Shell, io: Io, body: (copy: Shell, io: Io) => Co<number
     files: io,
     newGroup,
     env: sh.self.env,
-    program: function* (child) {
+    program: (child) => {
       const copy = sh.fork(child);
       copy.vars.set('$', String(sh.vars.get('$') ?? sh.self.pid));
       const files = new Map(child.files);
-      return yield* runToEnd(copy, files, () => body(copy, files));
+      return runToEnd(copy, files, () => body(copy, files));
     },
   });
 }

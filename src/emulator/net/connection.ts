@@ -232,11 +232,10 @@ class Endpoint implements Connection, End {
   }
 
   #notifyClosed(): void {
-    const { fault } = this.#closed ?? {};
     const closer = this.#closer;
     if (!this.#closed || !closer || this.#inbox.length > 0) return;
     this.#closer = undefined;
-    closer(fault);
+    closer(this.#closed.fault);
   }
 }
 
@@ -262,8 +261,8 @@ export const failed = (error: unknown): HttpResponse => ({
  * Runs a handler for one request, without a connection. A NetError of the handler (its process has ended) is rethrown;
  * any other error becomes status 500 with its message. Killing the caller kills the handler.
  */
-export function* answer(clock: Clock, handler: HttpHandler, request: HttpRequest, from: string): Co<HttpResponse> {
-  return yield* wait<HttpResponse>((resume) => {
+export function answer(clock: Clock, handler: HttpHandler, request: HttpRequest, from: string): Co<HttpResponse> {
+  return wait<HttpResponse>((resume) => {
     const routine = run(clock, handler(request, from), (outcome) => {
       if (outcome.ok) resume.value(outcome.value);
       else if (outcome.error instanceof NetError) resume.error(outcome.error);
@@ -275,46 +274,66 @@ export function* answer(clock: Clock, handler: HttpHandler, request: HttpRequest
 
 /** Converts an HTTP handler to a listener for `Netns.listen`. */
 export function serveHttp(clock: Clock, handler: HttpHandler): (connection: Connection) => void {
-  return (connection) => {
-    let input = new Channel<unknown>();
-    let routine: Routine | undefined;
-    let stream: Source<unknown> | undefined;
-    connection.onClose(() => {
-      input.close();
-      routine?.kill();
-      stream?.cancel();
-    });
-    connection.onPowerLoss?.(() => routine?.kill());
-    connection.onMessage((raw) => {
-      const message = raw as ToServer;
-      if ('input' in message) input.push(message.input);
-      else if ('inputEnd' in message) input.close();
-      else {
-        const request = message.streaming ? { ...message.request, input } : message.request;
-        routine = run(clock, respond(request, message[CAUSE]), (outcome) => {
-          if (!outcome.ok || !message.keep) return connection.close();
-          input = new Channel<unknown>();
-          stream = undefined;
-        });
-      }
-    });
-
-    function* respond(request: HttpRequest, cause: Cause): Co<void> {
-      setCause(clock, cause);
-      const { stream: body, ...response } = yield* answer(clock, handler, request, connection.peerAddress);
-      stream = body;
-      connection.send({ response, streaming: body !== undefined } satisfies ToClient);
-      if (!body) return;
-      for (;;) {
-        const item = yield* body.receive();
-        if (item === undefined) break;
-        connection.send({ item } satisfies ToClient);
-        yield* sleep(clock, PIECE);
-      }
-      connection.send({ end: true } satisfies ToClient);
-    }
-  };
+  return (connection) => new HttpSession(clock, handler, connection).listen();
 }
+
+/** The server's side of one connection. */
+class HttpSession {
+  readonly #clock: Clock;
+  readonly #handler: HttpHandler;
+  readonly #connection: Connection;
+  /** The streamed bodies of the present request and its response. */
+  #input: Channel<unknown> | undefined;
+  #stream: Source<unknown> | undefined;
+  #routine: Routine | undefined;
+
+  constructor(clock: Clock, handler: HttpHandler, connection: Connection) {
+    this.#clock = clock;
+    this.#handler = handler;
+    this.#connection = connection;
+  }
+
+  listen(): void {
+    this.#connection.onClose(() => {
+      this.#input?.close();
+      this.#routine?.kill();
+      this.#stream?.cancel();
+    });
+    this.#connection.onPowerLoss?.(() => this.#routine?.kill());
+    this.#connection.onMessage((message) => this.#receive(message as ToServer));
+  }
+
+  #receive(message: ToServer): void {
+    if ('input' in message) return (this.#input ??= new Channel()).push(message.input);
+    if ('inputEnd' in message) return (this.#input ??= new Channel()).close();
+    const request = message.streaming
+      ? { ...message.request, input: (this.#input ??= new Channel()) }
+      : message.request;
+    this.#routine = run(this.#clock, this.#respond(request, message[CAUSE]), (outcome) => {
+      if (!outcome.ok || !message.keep) return this.#connection.close();
+      this.#input = this.#stream = undefined;
+    });
+  }
+
+  *#respond(request: HttpRequest, cause: Cause): Co<void> {
+    const clock = this.#clock;
+    const connection = this.#connection;
+    setCause(clock, cause);
+    const answered = yield* answer(clock, this.#handler, request, connection.peerAddress);
+    const body = (this.#stream = answered.stream);
+    connection.send({ response: body ? headOf(answered) : answered, streaming: body !== undefined } satisfies ToClient);
+    if (!body) return;
+    for (;;) {
+      const item = yield* body.receive();
+      if (item === undefined) break;
+      connection.send({ item } satisfies ToClient);
+      yield* sleep(clock, PIECE);
+    }
+    connection.send({ end: true } satisfies ToClient);
+  }
+}
+
+const headOf = ({ stream: _, ...head }: HttpResponse): HttpResponse => head;
 
 /**
  * Sends a request over an idle connection and waits for the head of its response. Throws NetError when the connection
@@ -329,7 +348,7 @@ export function* exchange(
   keep = false,
   tag = newTag(clock),
 ): Co<HttpResponse> {
-  const { input, ...head } = request;
+  const { input } = request;
   const body = new Channel<unknown>();
   let pump: Routine | undefined;
   const end = (): void => {
@@ -345,6 +364,7 @@ export function* exchange(
   let streamed = false;
   body.onCancel(end);
   const cause = { command: causeOf(clock).command, request: tag };
+  const head = input ? withoutInput(request) : request;
   connection.send({ request: head, streaming: input !== undefined, keep, [CAUSE]: cause } satisfies ToServer);
   if (input) pump = run(clock, forward(clock, input, connection), () => undefined);
   return yield* wait<HttpResponse>((resume) => {
@@ -371,6 +391,8 @@ export function* exchange(
     return end;
   });
 }
+
+const withoutInput = ({ input: _, ...head }: HttpRequest): HttpRequest => head;
 
 function* forward(clock: Clock, input: Source<unknown>, connection: Connection): Co<void> {
   for (;;) {

@@ -53,26 +53,28 @@ export function sinkFile(
   const file: OpenFile = {
     kind: 'pipe',
     terminal: undefined,
-    *read() {
-      return '';
-    },
-    *write(data, times) {
-      const frame: LogFrame = { stream, data };
-      record(frame, times);
-      for (const client of [...clients]) yield* offer(client, frame);
-    },
+    read: closedFile.read,
+    write: (data, times) => writeFrame({ stream, data }, times, record, clients),
     dup: () => file,
     close: () => undefined,
   };
   return file;
 }
 
-function* offer(client: Channel<unknown>, frame: LogFrame): Co<void> {
-  try {
-    yield* client.send(frame);
-  } catch (error) {
-    if (!(error instanceof ChannelBroken)) throw error;
-  }
+function* writeFrame(
+  frame: LogFrame,
+  times: number | undefined,
+  record: (frame: LogFrame, times?: number) => void,
+  clients: ReadonlySet<Channel<unknown>>,
+): Co<void> {
+  record(frame, times);
+  if (clients.size === 0) return;
+  for (const client of [...clients])
+    try {
+      yield* client.send(frame);
+    } catch (error) {
+      if (!(error instanceof ChannelBroken)) throw error;
+    }
 }
 
 /**

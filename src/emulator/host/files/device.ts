@@ -31,6 +31,10 @@ export const devices: Readonly<Record<string, Behaviour>> = {
   urandom: { read: noise },
 };
 
+function* writeTo({ write }: (typeof devices)[string]): Co<void> {
+  write?.();
+}
+
 /** Opens a device. Throws ENXIO for an unknown one. */
 export function openDevice(name: string, chance: Chance, owner?: Owner): OpenFile {
   const behaviour = devices[name];
@@ -39,14 +43,8 @@ export function openDevice(name: string, chance: Chance, owner?: Owner): OpenFil
     kind: 'device',
     name: `/dev/${name}`,
     handles: 0,
-
-    *read(max): Co<string> {
-      return yield* behaviour.read(max, chance);
-    },
-
-    *write(): Co<void> {
-      behaviour.write?.();
-    },
+    read: (max) => behaviour.read(max, chance),
+    write: () => writeTo(behaviour),
     release: () => undefined,
   };
   return new Handle(stream, owner);
