@@ -17,7 +17,7 @@ import { Errno } from '../errno.ts';
 import type { Generated, MountEntry, Stat, Tree } from './file-types.ts';
 import type { FileSystem, Host, Program } from '../types.ts';
 import { roomFor } from './tmpfs.ts';
-import { walk, type ResolvedPath } from './walk.ts';
+import { Walker, type ResolvedPath } from './walk.ts';
 import type { HostEvent } from '../trace-events.ts';
 
 type WriteOptions = NonNullable<Parameters<FileSystem['writeFile']>[2]>;
@@ -33,6 +33,8 @@ export class Files implements FileSystem {
   readonly disk: Disk;
   #mounts: MountEntry[];
   #covers = new Map<Inode, MountEntry>();
+  /** Undefined after the mounts have changed. */
+  #walker: Walker | undefined;
 
   constructor(disk: Disk, root: MountEntry) {
     this.disk = disk;
@@ -52,7 +54,7 @@ export class Files implements FileSystem {
 
   #walk(path: string, followLast: boolean): ResolvedPath | undefined {
     this.disk.clock.budget.spend(LOOKUP_STEPS + (path.length >> 3));
-    return walk(path, followLast, this.#mounts[0] as MountEntry, this.#covers);
+    return (this.#walker ??= new Walker(this.#mounts[0]!, this.#covers)).resolve(path, followLast);
   }
 
   /** The inode at a path. Throws ENOENT. */
@@ -156,7 +158,7 @@ export class Files implements FileSystem {
   }
 
   writeProgram(path: string, program: Program): void {
-    this.#enter(this.#replacing(path), this.disk.make({ kind: 'program', program }));
+    this.#enter(this.#replacing(path), this.disk.program(program));
   }
 
   program(path: string): Program | undefined {
@@ -267,6 +269,7 @@ export class Files implements FileSystem {
   mount(entry: MountEntry): void {
     if (entry.target === '/') {
       this.#mounts = [entry, ...this.#mounts.slice(1)];
+      this.#walker = undefined;
       return;
     }
     const isDirectory = rootOf(entry.tree).kind === 'directory';
@@ -276,6 +279,7 @@ export class Files implements FileSystem {
     } else if ((this.node(entry.target).kind === 'directory') !== isDirectory) throw new Errno('ENOTDIR');
     this.#covers.set(this.node(entry.target), entry);
     this.#mounts.push(entry);
+    this.#walker = undefined;
   }
 
   /** The same files, except that one of the mounts has another tree. */
@@ -292,6 +296,7 @@ export class Files implements FileSystem {
     if (!entry || entry === this.#mounts[0]) throw new Errno('EINVAL');
     for (const [node, over] of this.#covers) if (over === entry) this.#covers.delete(node);
     this.#mounts = this.#mounts.filter((mount) => mount !== entry);
+    this.#walker = undefined;
   }
 
   subtree(path: string): Tree {
@@ -388,7 +393,7 @@ export function createTree(disk: Disk, source: Source): DiskTree {
     const folder = path.slice(0, slash);
     const name = path.slice(slash + 1);
     const entries = folders.get(folder)?.entries;
-    if (entries && !entries.has(name)) entries.set(name, disk.make({ kind: 'program', program }));
+    if (entries && !entries.has(name)) entries.set(name, disk.program(program));
     else {
       files.writeProgram(path, program);
       folders.set(folder, files.spot(path).directory);

@@ -19,6 +19,8 @@ export type Directory = Attributes & {
   readonly entries: Map<string, Inode>;
   /** It has no name any more, but a mount may still lead to it. Nothing can be created in it. */
   isRemoved?: true;
+  /** Its entries are made anew whenever they're read. */
+  isLive?: true;
   /** Why nothing can be created in it, for a folder whose files would have no effect here. */
   refusal?: string;
 };
@@ -107,6 +109,21 @@ export class Disk {
   make<B extends Body>(body: B, mode = MODES[body.kind], uid = 0, gid = 0): Attributes & B {
     const { now } = this;
     return { inode: ++this.#last, mode, uid, gid, mtime: now, ctime: now, ...body };
+  }
+
+  /** The same as `make`, which is slower because of its many kinds of body. Every container has hundreds of programs. */
+  program(program: Program): Inode {
+    const { now } = this;
+    return {
+      inode: ++this.#last,
+      mode: MODES.program,
+      uid: 0,
+      gid: 0,
+      mtime: now,
+      ctime: now,
+      kind: 'program',
+      program,
+    };
   }
 
   directory(mode?: number): Directory {

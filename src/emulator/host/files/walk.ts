@@ -13,93 +13,123 @@ export interface ResolvedPath {
   readonly path: string;
 }
 
+/** A file on the way of a path. */
 interface Level {
   readonly node: Inode;
   readonly name: string;
   readonly mount: MountEntry;
+  /** The canonical path; empty for the root. */
+  readonly path: string;
+  /** Where `..` leads. */
+  readonly up: Level | undefined;
+}
+
+/** What a directory had under a name. */
+interface Lookup {
+  readonly directory: Directory;
+  readonly name: string;
+  readonly found: Inode | undefined;
 }
 
 const MAX_LINKS = 40;
 const MAX_PATH = 4096;
 const MAX_NAME = 255;
+/** How many paths a `Walker` remembers. */
+const KEPT = 256;
 
-const split = (path: string): string[] => path.split('/').filter((part) => part !== '' && part !== '.');
-
-/**
- * Resolves a path without links, mounts and `..`, which most paths are; undefined for all others, and for missing
- * directories. A lab's start resolves thousands of paths.
- */
-function straight(path: string, root: MountEntry, covers: ReadonlyMap<Inode, MountEntry>): ResolvedPath | undefined {
-  let node: Inode = rootOf(root.tree);
-  for (let start = 1; ;) {
-    const slash = path.indexOf('/', start);
-    const end = slash < 0 ? path.length : slash;
-    const name = path.slice(start, end);
-    if (node.kind !== 'directory' || name === '' || name === '.' || name === '..' || name.length > MAX_NAME)
-      return undefined;
-    const directory: Directory = node;
-    const child = directory.entries.get(name);
-    const isLast = end === path.length;
-    if (child ? child.kind === 'symlink' || covers.has(child) : !isLast) return undefined;
-    if (isLast || !child) return { node: child, directory, name, mount: root, path };
-    node = child;
-    start = end + 1;
-  }
+/** Where the next name in a path begins, after slashes and `.`; the path's length if there is none. */
+function nextName(path: string, from: number): number {
+  let at = from;
+  while (path[at] === '/' || (path[at] === '.' && (at + 1 === path.length || path[at + 1] === '/'))) at++;
+  return at;
 }
 
-/**
- * Resolves an absolute path through mounts and links. `covers` maps inodes to what is mounted on them. Returns
- * undefined if a directory on the way is missing, which is too common for an exception. Throws ENOTDIR, ELOOP and
- * ENAMETOOLONG.
- */
-export function walk(
-  path: string,
-  followLast: boolean,
-  root: MountEntry,
-  covers: ReadonlyMap<Inode, MountEntry>,
-): ResolvedPath | undefined {
-  if (path.length >= MAX_PATH) throw new Errno('ENAMETOOLONG');
-  const found = path.startsWith('/') ? straight(path, root, covers) : undefined;
-  if (found) return found;
-  const cross = (level: Level): Level => {
-    let at = level;
-    for (let over = covers.get(at.node); over && rootOf(over.tree) !== at.node; over = covers.get(at.node))
-      at = { node: rootOf(over.tree), name: at.name, mount: over };
-    return at;
-  };
-  let levels: Level[] = [{ node: rootOf(root.tree), name: '', mount: root }];
-  const pathTo = (...more: string[]): string =>
-    `/${[...levels.slice(1).map((level) => level.name), ...more].join('/')}`;
-  const todo = split(path).reverse();
-  let links = 0;
-  for (let name = todo.pop(); name !== undefined; name = todo.pop()) {
-    const top = levels.at(-1) as Level;
-    if (top.node.kind !== 'directory') throw new Errno('ENOTDIR');
-    if (name === '..') {
-      if (levels.length > 1) levels.pop();
-      continue;
-    }
-    if (name.length > MAX_NAME) throw new Errno('ENAMETOOLONG');
-    const child = top.node.entries.get(name);
-    if (!child) {
-      if (todo.length > 0) return undefined;
-      return { node: undefined, directory: top.node, name, mount: top.mount, path: pathTo(name) };
-    }
-    if (child.kind === 'symlink' && (followLast || todo.length > 0)) {
-      if (child.leadsTo) {
-        levels.push({ node: child.leadsTo, name, mount: top.mount });
+/** Resolves paths through one arrangement of mounts. Programs use the same few paths again and again, so it remembers them. */
+export class Walker {
+  readonly #root: Level;
+  readonly #covers: ReadonlyMap<Inode, MountEntry>;
+  /** A result holds while its look-ups find the same inodes, so nobody has to report changes to directories. */
+  readonly #known = new Map<
+    string,
+    { readonly result: ResolvedPath | undefined; readonly lookups: readonly Lookup[] }
+  >();
+
+  /** @param covers maps inodes to what is mounted on them. A change takes a new walker. */
+  constructor(root: MountEntry, covers: ReadonlyMap<Inode, MountEntry>) {
+    this.#root = { node: rootOf(root.tree), name: '', mount: root, path: '', up: undefined };
+    this.#covers = covers;
+  }
+
+  /**
+   * Resolves an absolute path through mounts and links. Returns undefined if a directory on the way is missing, which is
+   * too common for an exception. Throws ENOTDIR, ELOOP and ENAMETOOLONG.
+   */
+  resolve(path: string, followLast: boolean): ResolvedPath | undefined {
+    if (path.length >= MAX_PATH) throw new Errno('ENAMETOOLONG');
+    if (!followLast) return this.#walk(path, false, []);
+    const known = this.#known.get(path);
+    if (known?.lookups.every(stillHolds)) return known.result;
+    const lookups: Lookup[] = [];
+    const result = this.#walk(path, true, lookups);
+    if (this.#known.size === KEPT) this.#known.clear();
+    this.#known.set(path, { result, lookups });
+    return result;
+  }
+
+  /** @param lookups receives all that the result depends on */
+  #walk(path: string, followLast: boolean, lookups: Lookup[]): ResolvedPath | undefined {
+    let level = this.#root;
+    let rest = path;
+    let links = 0;
+    for (let at = nextName(rest, 0); at < rest.length;) {
+      const slash = rest.indexOf('/', at);
+      const end = slash < 0 ? rest.length : slash;
+      const name = rest.slice(at, end);
+      at = nextName(rest, end);
+      const { node: directory, mount } = level;
+      if (directory.kind !== 'directory') throw new Errno('ENOTDIR');
+      if (name === '..') {
+        level = level.up ?? level;
         continue;
       }
-      if (++links > MAX_LINKS) throw new Errno('ELOOP');
-      todo.push(...split(child.target).reverse());
-      if (child.target.startsWith('/')) levels = levels.slice(0, 1);
-      continue;
+      if (name.length > MAX_NAME) throw new Errno('ENAMETOOLONG');
+      const found = directory.entries.get(name);
+      lookups.push({ directory, name, found });
+      const isLast = at === rest.length;
+      if (!found)
+        return isLast ? { node: undefined, directory, name, mount, path: `${level.path}/${name}` } : undefined;
+      if (found.kind !== 'symlink' || (isLast && !followLast)) level = this.#cross(below(level, name, found));
+      else if (found.leadsTo) level = below(level, name, found.leadsTo);
+      else {
+        if (++links > MAX_LINKS) throw new Errno('ELOOP');
+        if (found.target.startsWith('/')) level = this.#root;
+        rest = found.target + rest.slice(end);
+        at = nextName(rest, 0);
+      }
     }
-    levels.push(cross({ node: child, name, mount: top.mount }));
+    const { node, name, mount, up } = level;
+    if (path.endsWith('/') && node.kind !== 'directory') throw new Errno('ENOTDIR');
+    const directory = up?.mount === mount && up.node.kind === 'directory' ? up.node : undefined;
+    return { node, directory, name, mount, path: level.path || '/' };
   }
-  const { node, name, mount } = levels.at(-1) as Level;
-  if (path.endsWith('/') && node.kind !== 'directory') throw new Errno('ENOTDIR');
-  const above = levels.at(-2);
-  const directory = above?.mount === mount && above.node.kind === 'directory' ? above.node : undefined;
-  return { node, directory, name, mount, path: pathTo() };
+
+  /** Goes on to whatever is mounted on a file. */
+  #cross(level: Level): Level {
+    const mount = this.#covers.get(level.node);
+    return mount && rootOf(mount.tree) !== level.node
+      ? this.#cross({ ...level, node: rootOf(mount.tree), mount })
+      : level;
+  }
 }
+
+const below = (up: Level, name: string, node: Inode): Level => ({
+  node,
+  name,
+  mount: up.mount,
+  path: `${up.path}/${name}`,
+  up,
+});
+
+/** Reading a live directory would use up inode numbers. */
+const stillHolds = ({ directory, name, found }: Lookup): boolean =>
+  !directory.isLive && directory.entries.get(name) === found;

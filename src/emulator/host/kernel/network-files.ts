@@ -13,7 +13,7 @@ function busy(): never {
 
 /** A directory whose entries are made anew whenever it's read, and can't be changed. */
 export const live = (disk: Disk, entries: () => (readonly [string, Inode])[]): Directory =>
-  Object.defineProperty(disk.directory(), 'entries', {
+  Object.defineProperty<Directory>({ ...disk.directory(), isLive: true }, 'entries', {
     get: () => Object.assign(new Map(entries()), { set: busy, delete: busy }),
   });
 
