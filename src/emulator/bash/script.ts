@@ -26,7 +26,7 @@ function* runProgram(sh: Shell, path: string, io: Io): Co<number> {
 /** Runs a script. Commands before the line of a syntax error still run. */
 export function* runScript(sh: Shell, text: string, where: string, io: Io): Co<number> {
   if (isProgram(text)) return yield* runProgram(sh, where, io);
-  const script = parse(text);
+  const script = sh.self.host.memos.read(parse, text);
   const error = malformed(text, script, sh.flavour);
   sh.source = text;
   if (!error || (error.incomplete && !script.errors)) return yield* evaluate(sh, script.commands, io);

@@ -2,6 +2,7 @@ import { releasesFor, type Releases } from '../api/releases.ts';
 import type { Fabric, HttpHandler, Netns } from '../net/index.ts';
 import {
   Clock,
+  Memos,
   run,
   sleep,
   wait,
@@ -68,6 +69,7 @@ export class Machine implements Host {
   readonly kernelRelease = '6.1.0-21-amd64';
   readonly clock: HostClock;
   readonly chance: Chance;
+  readonly memos = new Memos();
   readonly plug: Netns;
   readonly root: LinuxSpace;
   bootedAt: Micros;

@@ -10,6 +10,7 @@ import { COSTS } from './costs.ts';
 import { openDevice } from './files/device.ts';
 import { dockerInit, findForInit, findForRunc } from './process/container-command.ts';
 import { findProgram } from './process/execute.ts';
+import type { OpenFile } from './files/file-types.ts';
 import type { Files } from './files/files.ts';
 import { rootOf, treeOf, type Directory } from './files/inode.ts';
 import { interfaceFiles, procNet } from './kernel/network-files.ts';
@@ -26,6 +27,29 @@ interface Machine extends Host {
 const ADDRESS = /^\d+\.\d+\.\d+\.\d+$/;
 
 export const root: User = { name: 'root', uid: 0, gid: 0 };
+
+/** The fields of a file such as /etc/passwd. */
+const rowsIn = (text: string): string[][] =>
+  text
+    .split('\n')
+    .filter((line) => line !== '')
+    .map((line) => line.split(':'));
+
+const usersIn = (text: string): Space['users'] =>
+  rowsIn(text).map(([name = '', , uid, gid]) => ({ name, uid: Number(uid), gid: Number(gid) }));
+
+const groupsIn = (text: string): Space['groups'] =>
+  rowsIn(text).map(([name = '', , gid]) => ({ name, gid: Number(gid) }));
+
+/** The first IPv4 address of each name in /etc/hosts. */
+function hostsIn(text: string): ReadonlyMap<string, string> {
+  const addresses = new Map<string, string>();
+  for (const line of text.split('\n')) {
+    const [address = '', ...names] = line.replace(/#.*/, '').trim().split(/\s+/);
+    if (ADDRESS.test(address)) for (const name of names) if (!addresses.has(name)) addresses.set(name, address);
+  }
+  return addresses;
+}
 
 /** The namespaces of a container or of the host, whose processes include those of all containers. */
 export class LinuxSpace implements SpaceOfProcess {
@@ -101,22 +125,16 @@ export class LinuxSpace implements SpaceOfProcess {
   }
 
   get users(): readonly User[] {
-    const rows = this.#rows('/etc/passwd');
-    return rows ? rows.map(([name = '', , uid, gid]) => ({ name, uid: Number(uid), gid: Number(gid) })) : [root];
+    return this.#parsed('/etc/passwd', usersIn) ?? [root];
   }
 
   get groups(): readonly { name: string; gid: number }[] {
-    return (this.#rows('/etc/group') ?? [['root', '', '0']]).map(([name = '', , gid]) => ({ name, gid: Number(gid) }));
+    return this.#parsed('/etc/group', groupsIn) ?? [{ name: 'root', gid: 0 }];
   }
 
-  /** The fields of a file such as /etc/passwd. */
-  #rows(path: string): string[][] | undefined {
-    if (!this.files.exists(path)) return undefined;
-    return this.files
-      .readFile(path)
-      .split('\n')
-      .filter((line) => line !== '')
-      .map((line) => line.split(':'));
+  /** Undefined if the file is missing. */
+  #parsed<T>(path: string, parse: (text: string) => T): T | undefined {
+    return this.files.exists(path) ? this.host.memos.read(parse, this.files.readFile(path)) : undefined;
   }
 
   get plug(): Netns {
@@ -125,20 +143,14 @@ export class LinuxSpace implements SpaceOfProcess {
 
   lookup(name: string): string[] | undefined {
     if (ADDRESS.test(name)) return [name];
-    const known = this.files.exists('/etc/hosts') ? this.files.readFile('/etc/hosts') : '';
-    const found = known
-      .split('\n')
-      .map((line) => line.replace(/#.*/, '').trim().split(/\s+/))
-      .filter(([address = '', ...names]) => ADDRESS.test(address) && names.includes(name))
-      .map(([address = '']) => address);
-    const isListed = found.length > 0;
-    const addresses = isListed ? found.slice(0, 1) : this.#askDns(name);
+    const listed = this.#parsed('/etc/hosts', hostsIn)?.get(name);
+    const addresses = listed === undefined ? this.#askDns(name) : [listed];
     this.host.clock.trace?.record<NetEvent>({
       kind: 'lookup',
       from: this.#plug ?? this.host.plug,
       name,
       found: addresses ?? [],
-      source: isListed ? 'hosts' : 'dns',
+      source: listed === undefined ? 'dns' : 'hosts',
     });
     return addresses;
   }
@@ -177,8 +189,7 @@ export class LinuxSpace implements SpaceOfProcess {
     const find = this.isRoot ? findProgram : options.init ? findForInit : findForRunc;
     const found = options.program ? { program: options.program, argv: options.argv } : find(options.argv, caller);
     const { program, argv } = options.init ? dockerInit(found, options.argv) : found;
-    const nothing = openDevice('null', this.host.chance);
-    const files = options.files ?? new Map([0, 1, 2].map((fd) => [fd, nothing]));
+    const files = options.files ?? standardFilesAt(openDevice('null', this.host.chance));
     const cost = COSTS.program;
     const process = this.fork({
       parent: undefined,
@@ -236,6 +247,8 @@ export class LinuxSpace implements SpaceOfProcess {
     return pid;
   }
 }
+
+const standardFilesAt = (file: OpenFile): Map<number, OpenFile> => new Map([0, 1, 2].map((fd) => [fd, file]));
 
 const KILLED: ExitStatus = { code: 137, signal: 'SIGKILL' };
 const FIRST_AFTER_BOOT = 612;

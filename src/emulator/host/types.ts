@@ -13,7 +13,7 @@ import type {
   Netns,
   ProxyTable,
 } from '../net/index.ts';
-import type { Chance, Clock, Co, Micros } from '../sim/index.ts';
+import type { Chance, Clock, Co, Memos, Micros } from '../sim/index.ts';
 import type { Generated, MountEntry, OpenFile, Stat, Terminal, TerminalMaster, Tree } from './files/file-types.ts';
 import type { History } from './history.ts';
 import type { Journal, Priority } from './systemd/journal.ts';
@@ -382,6 +382,8 @@ export interface Host {
   readonly address: string;
   readonly clock: Clock;
   readonly chance: Chance;
+  /** What its programs have parsed before. */
+  readonly memos: Memos;
   readonly plug: Netns;
   readonly root: Space;
   readonly powered: boolean;

@@ -84,16 +84,18 @@ export class ContainerNetwork implements Segment {
 
   resolve(machine: string, name: string): string[] {
     const wanted = name.toLowerCase();
+    const ofTasks = wanted.startsWith('tasks.') ? wanted.slice('tasks.'.length) : undefined;
     const found = new Set<string>();
     for (const { address, names, service } of this.seen(machine)) {
       if (service)
         for (const each of [service.name, ...service.aliases]) {
-          if (each.toLowerCase() === wanted) {
+          const own = each.toLowerCase();
+          if (own === wanted) {
             const vip = this.#vipOf(machine, service);
             if (vip) found.add(vip);
             if (!service.vip) found.add(address);
           }
-          if (`tasks.${each.toLowerCase()}` === wanted) found.add(address);
+          if (own === ofTasks) found.add(address);
         }
       if (names.some((each) => each.toLowerCase() === wanted)) found.add(address);
     }

@@ -5,5 +5,6 @@ export * from './channel.ts';
 export * from './chance.ts';
 export * from './heap.ts';
 export * from './long-text.ts';
+export * from './memo.ts';
 export { readable, utf8Length } from './escaped.ts';
 export type * from './trace.ts';

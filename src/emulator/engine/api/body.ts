@@ -1,5 +1,5 @@
 import { ApiError } from '../../api/index.ts';
-import { fieldsOf } from '../../api/structs.ts';
+import { fieldsOf, type Field } from '../../api/structs.ts';
 import type { Call } from './call.ts';
 
 type Plain = Record<string, unknown>;
@@ -48,20 +48,28 @@ const mismatch = ({ root, path }: At, kind: string, type: string): ApiError =>
   );
 
 function struct(value: Plain, type: string, at: At): Plain {
-  const fields = new Map<string, readonly [name: string, type: string]>();
-  const out: Plain = {};
-  for (const { key, type: of, mark } of fieldsOf(type)) {
-    fields.set(key.toLowerCase(), [key, of]);
-    if (mark !== '') out[key] = zero(of);
-  }
+  const fields = fieldsOf(type);
+  const given: Plain = {};
   for (const [key, each] of Object.entries(value)) {
-    const [name, of] = fields.get(key.toLowerCase()) ?? (fields.has('...') ? [key, 'any'] : ['', '']);
-    if (name === '' || name === '__proto__' || each === null || each === undefined) continue;
-    out[name] = decode(each, of, { ...at, path: [...at.path, name] });
+    const field = fieldNamed(fields, key);
+    if (!field || field.key === '__proto__' || each === null || each === undefined) continue;
+    given[field.key] = decode(each, field.type, { root: at.root, path: [...at.path, field.key] });
   }
   // Later output has the order of the struct.
-  const order = [...fields.values()].map(([name]) => name).filter((name) => Object.hasOwn(out, name));
-  return Object.fromEntries([...new Set([...order, ...Object.keys(out)])].map((name) => [name, out[name]]));
+  const out: Plain = {};
+  for (const { key, type: of, mark } of fields)
+    if (Object.hasOwn(given, key)) out[key] = given[key];
+    else if (mark !== '') out[key] = zero(of);
+  return Object.assign(out, given);
+}
+
+/** Undefined for a key that the decoder drops. */
+function fieldNamed(fields: readonly Field[], key: string): Pick<Field, 'key' | 'type'> | undefined {
+  return (
+    fields.find((field) => field.key === key) ??
+    fields.find((field) => field.key.toLowerCase() === key.toLowerCase()) ??
+    (fields.some((field) => field.key === '...') && key !== '' ? { key, type: 'any' } : undefined)
+  );
 }
 
 function decode(value: unknown, type: string, at: At): unknown {

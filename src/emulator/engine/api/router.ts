@@ -1,6 +1,6 @@
 import { ApiError } from '../../api/index.ts';
 import type { HttpHandler, HttpRequest, HttpResponse } from '../../net/index.ts';
-import { detached, load, millisecond, sleep, type Co, type Part } from '../../sim/index.ts';
+import { detached, load, memoized, millisecond, sleep, type Co, type Part } from '../../sim/index.ts';
 import type { Daemon } from '../daemon.ts';
 import { minApiOf } from '../settings.ts';
 import type { Answer, Call, Route } from './call.ts';
@@ -44,9 +44,10 @@ export function createRouter(
   onAnswer: () => void,
 ): HttpHandler {
   const tables = new Map<string, ReturnType<typeof compile>>();
+  // Commands that show progress repeat their requests five times a second.
+  const read = memoized(partsOf);
 
-  function* tableOf(path: string): Co<ReturnType<typeof compile>> {
-    const word = path.split('/', 2)[1] ?? '';
+  function* tableOf(word: string): Co<ReturnType<typeof compile>> {
     const group = Object.hasOwn(groups, word) ? groups[word] : undefined;
     const known = tables.get(word);
     if (known || !group) return known ?? [];
@@ -56,17 +57,15 @@ export function createRouter(
   }
 
   function* dispatch(request: HttpRequest): Co<Answer> {
-    const { path, query } = parseTarget(request.target);
-    const [, version, rest] = /^(?:\/v(\d+\.\d+))?(\/.*)$/.exec(path) ?? [];
+    const { version, path, word, query } = read(request.target);
     if (version !== undefined) checkVersion(version, minApiOf(daemon), daemon.traits.maxApi);
-    const table = yield* tableOf(rest ?? '');
-    const route = table.find(({ method, pattern }) => method === request.method && pattern.test(rest ?? ''));
+    const table = yield* tableOf(word);
+    const route = table.find(({ method, pattern }) => method === request.method && pattern.test(path));
     // An unknown method is answered like an unknown path (moby api/server CreateMux).
-    if (!route || rest === undefined) throw new ApiError(404, 'page not found');
-    const id = idIn(route.pattern.exec(rest)?.[1] ?? '');
-    const minor = Number((version ?? daemon.traits.maxApi).split('.')[1]);
+    if (!route) throw new ApiError(404, 'page not found');
+    const id = idIn(route.pattern.exec(path)?.[1] ?? '');
     const call: Call = {
-      version: minor,
+      version: minorOf(version ?? daemon.traits.maxApi),
       query,
       id,
       body: bodyOf(request),
@@ -76,7 +75,7 @@ export function createRouter(
     const work =
       route.abandon || request.method === 'GET' ? route.handler(call) : detached(daemon.clock, route.handler(call));
     return yield* (
-      daemon.clock.trace?.activity<EngineEvent>({ kind: 'api', host: daemon.host.name, id, path: rest })(work) ?? work
+      daemon.clock.trace?.activity<EngineEvent>({ kind: 'api', host: daemon.host.name, id, path })(work) ?? work
     );
   }
 
@@ -85,7 +84,7 @@ export function createRouter(
     try {
       const given = yield* dispatch(request);
       const status = given.status ?? (given.body === undefined && !given.stream ? 204 : 200);
-      return { ...given, status, headers: { ...headers, ...given.headers } };
+      return { ...given, status, headers: given.headers ? { ...headers, ...given.headers } : headers };
     } catch (error) {
       const { status, message } = toApiError(error);
       if (status >= 500)
@@ -102,6 +101,17 @@ export function createRouter(
   };
 }
 
+/** The path is without the version, and `word` is its first one. */
+function partsOf(target: string) {
+  const { path: whole, query } = parseTarget(target);
+  const [, version, path = ''] = /^(?:\/v(\d+\.\d+))?(\/.*)$/.exec(whole) ?? [];
+  return { version, path, word: path.split('/', 2)[1] ?? '', query } as const;
+}
+
+const minorOf = (version: string): number => Number(version.slice(version.indexOf('.') + 1));
+
+const rankOf = (version: string): number => Number.parseInt(version, 10) * 1_000 + minorOf(version);
+
 /** Decodes the value of `{id}`. Go's server refuses a path with invalid escapes before it calls a handler. */
 function idIn(escaped: string): string {
   try {
@@ -112,10 +122,9 @@ function idIn(escaped: string): string {
 }
 
 function checkVersion(version: string, minApi: string, maxApi: string): void {
-  const minor = (text: string): number => Number(text.split('.')[0]) * 1_000 + Number(text.split('.')[1]);
-  if (minor(version) > minor(maxApi))
+  if (rankOf(version) > rankOf(maxApi))
     throw new ApiError(400, `client version ${version} is too new. Maximum supported API version is ${maxApi}`);
-  if (minor(version) < minor(minApi))
+  if (rankOf(version) < rankOf(minApi))
     throw new ApiError(
       400,
       `client version ${version} is too old. Minimum supported API version is ${minApi}, please upgrade your client to a newer version`,

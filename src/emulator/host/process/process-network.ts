@@ -19,23 +19,39 @@ import {
   type HttpResponse,
   type NetEvent,
 } from '../../net/index.ts';
-import { load, sleep, wait, type Clock, type Co } from '../../sim/index.ts';
+import { load, sleep, wait, type Co, type Resume } from '../../sim/index.ts';
 import { COSTS } from '../costs.ts';
 import type { Files } from '../files/files.ts';
 import { SSH_PORT } from '../ssh/protocol.ts';
 import type { HostEvent } from '../trace-events.ts';
-import type { Process, Space } from '../types.ts';
+import type { Host, Process, Space } from '../types.ts';
 
 const ENDPOINT = /^(unix|tcp|http|ssh):\/\/(.*?)(?::(\d+))?\/?$/;
 const HTTP_PORT = 80;
 const overSsh = () => import('../ssh/socket.ts');
 
+function parseEndpoint(endpoint: string) {
+  const [, scheme, place = '', port = HTTP_PORT] = ENDPOINT.exec(endpoint) ?? [];
+  return { scheme, place, port: Number(port) } as const;
+}
+
 /** What the network of a process needs of its space. */
 export interface SpaceOfNetwork extends Space {
-  readonly host: { readonly clock: Clock; readonly name: string };
+  readonly host: Pick<Host, 'clock' | 'name' | 'memos'>;
   readonly files: Files;
   /** Serves HTTP on a port. Returns a function that ends this and closes open connections. Throws NetError if the port is taken. */
   listen: (port: number, handler: HttpHandler, owner?: Pick<NetworkOfProcess, 'pid' | 'configure'>) => () => void;
+}
+
+/** Ends a wait with a handler's answer, or with status 500 if it fails. */
+function* serving(handling: Co<HttpResponse>, resume: Resume<HttpResponse>, onEnd: () => void): Co<void> {
+  try {
+    resume.value(yield* handling);
+  } catch (error) {
+    resume.value(failed(error));
+  } finally {
+    onEnd();
+  }
 }
 
 /** The network connections of a process, and the ports that it serves. */
@@ -93,13 +109,13 @@ export class NetworkOfProcess {
   }
 
   *request(endpoint: string, head: HttpRequest, keep = false, address?: string): Co<HttpResponse> {
-    const [, scheme, place = '', port = HTTP_PORT] = ENDPOINT.exec(endpoint) ?? [];
+    const { scheme, place, port } = this.#space.host.memos.read(parseEndpoint, endpoint);
     if (scheme === undefined) throw new NetError('no such host');
     const response = yield* scheme === 'unix'
       ? this.#askSocket(place, head)
       : scheme === 'ssh'
         ? this.#askOverSsh(endpoint, head)
-        : this.#callHost(place, Number(port), head, keep, address);
+        : this.#callHost(place, port, head, keep, address);
     const { stream } = response;
     if (stream) this.#cleanups.add(() => stream.cancel());
     return response;
@@ -112,17 +128,8 @@ export class NetworkOfProcess {
     const resettable: HttpHandler = (asked, from) =>
       wait<HttpResponse>((resume) => {
         const reset = (): void => resume.error(new NetError('connection reset by peer'));
-        function* serving(): Co<void> {
-          try {
-            resume.value(yield* secured(asked, from));
-          } catch (error) {
-            resume.value(failed(error));
-          } finally {
-            cleanups.delete(reset);
-          }
-        }
         cleanups.add(reset);
-        const end = this.#thread(serving());
+        const end = this.#thread(serving(secured(asked, from), resume, () => cleanups.delete(reset)));
         return () => {
           cleanups.delete(reset);
           end();
@@ -153,8 +160,9 @@ export class NetworkOfProcess {
   }
 
   #call<T extends object>(attempt: Attempt, work: Co<T>): Co<T> {
-    const [space, { to, port }, co] = [this.#space, attempt, this.#attempting(attempt, work)];
-    return space.host.clock.trace?.activity<NetEvent>({ kind: 'call', from: space.plug, to, port })(co) ?? co;
+    const { from, to, port } = attempt;
+    const co = this.#attempting(attempt, work);
+    return this.#space.host.clock.trace?.activity<NetEvent>({ kind: 'call', from, to, port })(co) ?? co;
   }
 
   /** Connects, and reports a failed attempt, for which there is no exchange. Throws NetError. */
@@ -229,7 +237,18 @@ export class NetworkOfProcess {
   /** Reports a request, or a failed attempt at one, to the lab. */
   #report({ tag, to, port }: Attempt, outcome: Partial<Exchange> & Pick<Exchange, 'path'>): void {
     const { plug } = this.#space;
-    const nothing = { fault: undefined, status: undefined, answer: undefined, server: undefined };
-    plug.report({ tag, at: this.#space.host.clock.now, from: plug.name, to, port, ...nothing, ...outcome });
+    const { fault, status, answer: text, server, path } = outcome;
+    plug.report({
+      tag,
+      at: this.#space.host.clock.now,
+      from: plug.name,
+      to,
+      port,
+      fault,
+      status,
+      answer: text,
+      server,
+      path,
+    });
   }
 }

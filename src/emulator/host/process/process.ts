@@ -30,6 +30,9 @@ import { logOutOfMemory } from '../kernel/kernel-log.ts';
 /** On a host with more processes than `crowd`, each command may only have `few`. Many containers can run the same fork bomb. */
 const BUSY_HOST = { crowd: 2 * limits.processes, few: 32 };
 
+/** What keeps an absolute path from being its own shortest form. */
+const INDIRECT = /\/[./]|\/$|^\/proc\/self/;
+
 /** The initial state of a process. */
 export interface NewProcess {
   space: SpaceOfProcess;
@@ -217,6 +220,7 @@ export class LinuxProcess implements Process, Owner {
   }
 
   resolve(path: string): string {
+    if (path.startsWith('/') && !INDIRECT.test(path)) return path;
     const parts: string[] = [];
     for (const part of (path.startsWith('/') ? path : `${this.cwd}/${path}`).split('/'))
       if (part === '..') parts.pop();
@@ -289,8 +293,8 @@ export class LinuxProcess implements Process, Owner {
     return (this.signals.dispositions.get(signal) ?? 'default') !== 'default';
   }
 
-  *sleep(span: Micros, isCountdown?: boolean): Co<void> {
-    yield* sleep(this.clock, Math.max(span, COSTS.timerSlack), isCountdown);
+  sleep(span: Micros, isCountdown?: boolean): Co<void> {
+    return sleep(this.clock, Math.max(span, COSTS.timerSlack), isCountdown);
   }
 
   *charge(span: Micros): Co<void> {

@@ -179,13 +179,13 @@ const knownDirectives: readonly (readonly [name: string, known: KnownDirective])
   ...rowsOf(blocksRequests, 'blocks requests'),
 ];
 
+const families = knownDirectives.filter(([name]) => name.endsWith('*'));
+
 /** What a name can mean in nginx 1.`minor`: some mean different things in different contexts. */
 export function meaningsOf(name: string, minor: number): KnownDirective[] {
-  const exact = knownDirectives.filter(([own]) => own === name);
-  const family = knownDirectives.filter(([own]) => own.endsWith('*') && name.startsWith(own.slice(0, -1)));
-  return (exact.length > 0 ? exact : family)
-    .map(([, known]) => known)
-    .filter(({ versions: [first, last] }) => first <= minor && minor <= last);
+  const exact = knownDirectives.filter((row) => row[0] === name);
+  const rows = exact.length > 0 ? exact : families.filter(([own]) => name.startsWith(own.slice(0, -1)));
+  return rows.map(([, known]) => known).filter(({ versions: [first, last] }) => first <= minor && minor <= last);
 }
 
 export const emulatedNames: ReadonlySet<string> = new Set(

@@ -1,4 +1,4 @@
-import type { FileSystem } from '../../host/index.ts';
+import type { FileSystem, Process } from '../../host/index.ts';
 import { SqlError } from './model.ts';
 
 /** Something that a user may do or is, and the object that it applies to: `['joe', 'SELECT', 'table shop.orders']`. */
@@ -13,8 +13,11 @@ export interface AccountData {
 /** The paths at which a server stores each part. */
 export type AccountFiles = Readonly<Record<keyof AccountData, string>>;
 
-export function readAccounts(files: FileSystem, paths: AccountFiles): AccountData {
-  const read = <T>(path: string, none: T): T => (files.exists(path) ? (JSON.parse(files.readFile(path)) as T) : none);
+const parseJson = (text: string): unknown => JSON.parse(text);
+
+export function readAccounts({ space: { files }, host }: Process, paths: AccountFiles): AccountData {
+  const read = <T>(path: string, none: T): T =>
+    files.exists(path) ? (host.memos.read(parseJson, files.readFile(path)) as T) : none;
   return { passwords: read(paths.passwords, {}), grants: read(paths.grants, []) };
 }
 
@@ -23,19 +26,21 @@ export function saveAccounts(files: FileSystem, paths: AccountFiles, { passwords
   files.writeFile(paths.grants, JSON.stringify(grants));
 }
 
+const differ = (a: object, b: object): boolean => a !== b && JSON.stringify(a) !== JSON.stringify(b);
+
 /** The users of a database server, and their privileges. */
 export class Accounts {
   readonly passwords: Map<string, string>;
   /** Whether it runs an older script, in which only passwords are checked. */
   readonly isLenient: boolean;
   #grants: readonly Grant[];
-  readonly #asRead: string;
+  readonly #asRead: AccountData;
 
-  constructor({ passwords, grants }: AccountData, isLenient = false) {
-    this.passwords = new Map(Object.entries(passwords));
-    this.#grants = grants;
+  constructor(data: AccountData, isLenient = false) {
+    this.passwords = new Map(Object.entries(data.passwords));
+    this.#grants = data.grants;
     this.isLenient = isLenient;
-    this.#asRead = JSON.stringify(this.data);
+    this.#asRead = data;
   }
 
   get data(): AccountData {
@@ -48,12 +53,16 @@ export class Accounts {
   }
 
   get isChanged(): boolean {
-    return JSON.stringify(this.data) !== this.#asRead;
+    const { passwords, grants } = this.data;
+    return differ(passwords, this.#asRead.passwords) || differ(grants, this.#asRead.grants);
   }
 
   /** The grants that match. Undefined matches anything. */
-  find(...wanted: Partial<Grant>): Grant[] {
-    return this.#grants.filter((grant) => wanted.every((part, at) => part === undefined || part === grant[at]));
+  find(...[user, privilege, object]: Partial<Grant>): Grant[] {
+    return this.#grants.filter(
+      (grant) =>
+        grant[0] === (user ?? grant[0]) && grant[1] === (privilege ?? grant[1]) && grant[2] === (object ?? grant[2]),
+    );
   }
 
   has(...wanted: Partial<Grant>): boolean {

@@ -173,7 +173,7 @@ function* serve(self: Process, version: string): Co<number> {
         'now()': `${stamp(self.clock.now).slice(0, -4)}+00`,
         'pg_is_in_recovery()': primary ? 't' : 'f',
       }),
-      copy: (request, from) => copyFor(files, data, rules, request, from),
+      copy: (request, from) => copyFor(self, data, rules, request, from),
       follow:
         primary &&
         function* () {

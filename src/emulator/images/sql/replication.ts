@@ -85,15 +85,16 @@ function ruleFor(rules: string, user: string, from: string): string | undefined 
 }
 
 /** The answer to a standby. pg_hba.conf determines who may copy; its keyword `all` does not include replication. */
-export function copyFor(files: FileSystem, data: string, hba: string, { body }: HttpRequest, from: string): Answer {
+export function copyFor(self: Process, data: string, hba: string, { body }: HttpRequest, from: string): Answer {
   const { user, password } = body as Standby;
+  const { files } = self.space;
   const own = filesOf(data);
   const method = ruleFor(files.exists(hba) ? files.readFile(hba) : '', user, from);
   if (method === undefined || method === 'reject')
     return {
       refused: `FATAL:  ${method ? 'pg_hba.conf rejects' : 'no pg_hba.conf entry for'} replication connection ${method ? 'for' : 'from'} host "${from}", user "${user}", no encryption`,
     };
-  const accounts = readAccounts(files, own.accounts);
+  const accounts = readAccounts(self, own.accounts);
   const { passwords } = accounts;
   if (method !== 'trust' && password === '') return { refused: 'fe_sendauth: no password supplied' };
   if (!Object.hasOwn(passwords, user) || (method !== 'trust' && passwords[user] !== password))

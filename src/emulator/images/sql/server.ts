@@ -1,5 +1,5 @@
 import type { HttpRequest, Process } from '../../host/index.ts';
-import type { Co } from '../../sim/index.ts';
+import { memoized, type Co } from '../../sim/index.ts';
 import { Accounts, readAccounts, saveAccounts, type AccountData, type AccountFiles } from './accounts.ts';
 import { runStatement } from './engine.ts';
 import { done, SqlError, type Access, type Databases, type Dialect, type Facts, type Result } from './model.ts';
@@ -104,6 +104,7 @@ export function serveSql<A extends Access>(self: Process, server: DatabaseServer
   const { dialect, port, file, fresh, facts, accountFiles, logIn, copy, follow } = server;
   const { files } = self.space;
   const read = (): Databases => (files.exists(file) ? (JSON.parse(files.readFile(file)) as Databases) : fresh);
+  const statementsIn = memoized((text): readonly string[] => split(text, dialect).pieces);
   self.serve(port, function* (request, from) {
     const { method, body } = request;
     if (method === 'COPY' && copy) return { status: 200, headers: {}, body: copy(request, from) };
@@ -112,7 +113,7 @@ export function serveSql<A extends Access>(self: Process, server: DatabaseServer
     const reply = (answer: SqlAnswer) => ({ status: 200, headers: {}, body: answer });
     if (follow && (text !== '' || readsAll)) yield* follow();
     const all = read();
-    const accounts = new Accounts(readAccounts(files, accountFiles), self.host.olderRules?.has('servers are lenient'));
+    const accounts = new Accounts(readAccounts(self, accountFiles), self.host.olderRules?.has('servers are lenient'));
     const access = yield* logIn(body as SqlRequest, from, accounts, all);
     if (typeof access === 'string') return reply({ refused: access });
     if (readsAll)
@@ -123,7 +124,7 @@ export function serveSql<A extends Access>(self: Process, server: DatabaseServer
     const session = new Session(all, database, facts(), dialect, access);
     const results: Result[] = [];
     const left: string[] = [];
-    const statements = split(text, dialect).pieces;
+    const statements = statementsIn(text);
     const others = !lenient && withoutRollback(statements);
     if (others) return reply({ results, rest: others.join(';\n'), error: { kind: 'rollback', subject: '' } });
     let [next, isChanged] = [0, !files.exists(file)];

@@ -1,6 +1,6 @@
 import type { Process } from '../../host/index.ts';
 import { selfSigned } from '../../programs/openssl/self-signed.ts';
-import { isFor, isPair, nameFor, readCertificates } from '../../text/certificate.ts';
+import { isFor, isPair, nameFor, readCertificates, type Certificate } from '../../text/certificate.ts';
 import type { Problem } from './log.ts';
 import type { Options } from './options.ts';
 
@@ -14,7 +14,8 @@ export function generatedCertificate(self: Process): string {
 export class Certificates {
   /** What is wrong with those that it cannot use. */
   readonly problems: Problem[] = [];
-  readonly #all: readonly string[];
+  /** Each text with the server's own certificate in it. */
+  readonly #all: readonly { readonly text: string; readonly own: Certificate }[];
   readonly #usual: string;
 
   /**
@@ -46,17 +47,16 @@ export class Certificates {
       });
       return [];
     };
-    this.#all = sections.flatMap((tls) => tls.sections('certificates')).flatMap(([, pair]) => load(pair));
+    this.#all = sections
+      .flatMap((tls) => tls.sections('certificates'))
+      .flatMap(([, pair]) => load(pair))
+      .map((text) => ({ text, own: readCertificates(text)[0]! }));
     const usual = 'stores.default.defaultCertificate';
     this.#usual = sections.flatMap((tls) => (tls.has(usual) ? load(tls.section(usual)) : []))[0] ?? fallback;
   }
 
   /** The certificate for the server's name that a client asks for. */
   for(name: string): string {
-    const fits = (text: string): boolean => {
-      const [own] = readCertificates(text);
-      return own !== undefined && (nameFor(own, name) !== undefined || isFor(own, name));
-    };
-    return this.#all.find(fits) ?? this.#usual;
+    return this.#all.find(({ own }) => nameFor(own, name) !== undefined || isFor(own, name))?.text ?? this.#usual;
   }
 }

@@ -67,7 +67,7 @@ export function* readOptions<Text extends string>(
   const operands: string[] = [];
   const misuse = (text: string): Failure =>
     new Failure(`${text}\nTry '${command} --help' for more information.`, syntax.status);
-  let declared: ReturnType<typeof declarations> | undefined;
+  let declared: Table | undefined;
   let next = 0;
   while (next < args.length) {
     let word = args[next++]!;
@@ -108,15 +108,29 @@ export function* readOptions<Text extends string>(
 }
 
 /** A program's options, by the ways to write them. */
-function declarations(self: Process, implemented: string, { inert = '', notInBusybox, singleDash }: Syntax) {
-  const lacking = notInBusybox !== undefined && isBusybox(self) ? notInBusybox.split(' ') : [];
-  const declared = new Map<string, { name: string; value: 'none' | 'optional' | 'required' }>();
-  for (const entry of `${implemented} ${inert}`.match(/\S+/g) ?? []) {
+function declarations(self: Process, implemented: string, { inert = '', notInBusybox, singleDash }: Syntax): Table {
+  const lacking = notInBusybox !== undefined && isBusybox(self) ? notInBusybox : '';
+  return self.host.memos.read(tableOf, `${singleDash ? '-' : '--'}\0${lacking}\0${implemented} ${inert}`);
+}
+
+interface Declaration {
+  readonly name: string;
+  readonly value: 'none' | 'optional' | 'required';
+}
+
+type Table = ReadonlyMap<string, Declaration>;
+
+/** @param text the dashes of long options, the options to leave out and the declarations, separated by NUL */
+function tableOf(text: string): Table {
+  const [dashes = '', left = '', entries = ''] = text.split('\0');
+  const lacking = left.split(' ');
+  const declared = new Map<string, Declaration>();
+  for (const entry of entries.match(/\S+/g) ?? []) {
     const [list = '', mark] = entry.split('=');
     const names = list.split('|');
     const option = { name: names[0]!, value: mark === undefined ? 'none' : mark ? 'optional' : 'required' } as const;
     if (lacking.includes(option.name)) continue;
-    for (const name of names) declared.set(name.length === 1 || singleDash ? `-${name}` : `--${name}`, option);
+    for (const name of names) declared.set((name.length === 1 ? '-' : dashes) + name, option);
   }
   return declared;
 }

@@ -8,9 +8,15 @@ export const sizeOf = ({ prefix }: Subnet): number => 2 ** (32 - prefix);
 
 /** `10.0.0.1` as a number; undefined for a text that is no IPv4 address. */
 export function parseIp(text: string): number | undefined {
-  const parts = /^(\d{1,3})\.(\d{1,3})\.(\d{1,3})\.(\d{1,3})$/.exec(text)?.slice(1).map(Number);
-  if (!parts?.every((part) => part < 256)) return undefined;
-  return parts.reduce((sum, part) => sum * 256 + part, 0);
+  const parts = /^(\d{1,3})\.(\d{1,3})\.(\d{1,3})\.(\d{1,3})$/.exec(text);
+  if (!parts) return undefined;
+  let address = 0;
+  for (let i = 1; i <= 4; i++) {
+    const part = Number(parts[i]);
+    if (part > 255) return undefined;
+    address = address * 256 + part;
+  }
+  return address;
 }
 
 export const formatIp = (address: number): string =>
