@@ -1,4 +1,5 @@
 import type { MountPoint } from '../api/index.ts';
+import { onceEach } from '../sim/index.ts';
 import type { Container, ContainerStatus, HealthState } from './containers/container.ts';
 import type { Daemon } from './daemon.ts';
 import type { NodeNetwork } from './networks/network.ts';
@@ -33,9 +34,9 @@ export interface EngineView {
   container: (id: string) => ContainerFacts | undefined;
   /** Containers that may have changed since the last call, by ID; undefined where one is gone. */
   touchedContainers: () => ReadonlyMap<string, ContainerFacts | undefined>;
-  networks: () => NetworkFacts[];
+  networks: () => readonly NetworkFacts[];
   /** The names of the volumes. */
-  volumes: () => string[];
+  volumes: () => readonly string[];
   /** The volumes, each with the directory that has its files. */
   volumeDirectories: () => (readonly [Volume, string])[];
   /** Text files in the volumes, as pairs of `volume/path` and content; see `textsIn`. */
@@ -47,7 +48,6 @@ const none: ReadonlyMap<string, undefined> = new Map();
 /** An engine's state for the lab's view. */
 export function viewOf(daemon: Daemon): EngineView {
   const containers = new WeakMap<Container, ContainerFacts>();
-  const networks = new WeakMap<NodeNetwork, NetworkFacts>();
   const container = (of: Container): ContainerFacts => {
     const known = containers.get(of);
     if (known && isTrue(known, of)) return known;
@@ -55,19 +55,14 @@ export function viewOf(daemon: Daemon): EngineView {
     containers.set(of, facts);
     return facts;
   };
-  const network = (of: NodeNetwork): NetworkFacts => {
-    const known = networks.get(of);
-    if (known) return known;
-    const { id, name, driver, scope } = of;
-    const facts = { id, name, driver, scope };
-    networks.set(of, facts);
-    return facts;
-  };
+  const network = onceEach(({ id, name, driver, scope }: NodeNetwork): NetworkFacts => ({ id, name, driver, scope }));
+  const networks = onceEach((all: readonly NodeNetwork[]) => all.map(network));
+  const volumes = onceEach((all: readonly Volume[]) => all.map(({ name }) => name));
   const { touched } = daemon.containers;
-  daemon.events.subscribe(({ Type, Actor }) => {
-    if (Type === 'container') touched.add(Actor.ID);
+  daemon.events.reported.subscribe(({ type, id, attributes }) => {
+    if (type === 'container') touched.add(id);
     // A container's address comes with its connection to a network.
-    if (Type === 'network' && Actor.Attributes['container']) touched.add(Actor.Attributes['container']);
+    if (type === 'network' && attributes['container']) touched.add(attributes['container']);
   });
   return {
     containers: () => daemon.containers.all.map(container),
@@ -85,8 +80,8 @@ export function viewOf(daemon: Daemon): EngineView {
       touched.clear();
       return facts;
     },
-    networks: () => daemon.networks.all.map(network),
-    volumes: () => daemon.volumes.all.map(({ name }) => name),
+    networks: () => networks(daemon.networks.all),
+    volumes: () => volumes(daemon.volumes.all),
     volumeDirectories: () =>
       daemon.volumes.all.map((volume) => [volume, boundTo(volume) ?? daemon.volumes.mountpoint(volume)]),
     volumeFiles: () => {

@@ -4,5 +4,5 @@ export * from './executor.ts';
 export * from './member.ts';
 export * from './objects.ts';
 export { createMember } from './node/node.ts';
-export { isOutdated } from './orchestrator/task.ts';
+export { isOutdated, outdatedCheck } from './orchestrator/task.ts';
 export type { Backup } from './node/disk.ts';

@@ -45,6 +45,8 @@ export interface Member {
   readonly nodeId: string;
   readonly address: string;
   readonly isManager: boolean;
+  /** Whether its control API answers from its own store, without asking another manager. */
+  readonly isLeader: boolean;
   /** The control API; undefined unless this node is a manager that can answer requests. */
   readonly control: Control | undefined;
   /** The cluster object that this manager last received; undefined on workers. */

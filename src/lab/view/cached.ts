@@ -20,6 +20,7 @@ export class Cached<T, V> {
 
   // A plain loop, because this runs dozens of times after every event.
   #areEqual(items: readonly T[], old: readonly T[]): boolean {
+    if (items === old) return true;
     if (items.length !== old.length) return false;
     for (let i = 0; i < items.length; i++)
       if (items[i] !== old[i] && !this.#same(items[i] as T, old[i] as T)) return false;

@@ -1,7 +1,6 @@
 import { load, run, type Co } from '../../emulator/sim/index.ts';
-import type { Control, Kinds } from '../../emulator/swarm/index.ts';
+import { outdatedCheck, type Control, type Kinds } from '../../emulator/swarm/index.ts';
 import { faultsOf } from './faults.ts';
-import { alike } from './same-version.ts';
 import { Cached } from './cached.ts';
 import { containerChangesOf } from './container-changes.ts';
 import { peek } from './without-waiting.ts';
@@ -36,6 +35,7 @@ const few = 50;
  */
 export class Observer {
   readonly #cluster: Cluster;
+  readonly #machines: Machine[];
   readonly #header: LabHeader;
   readonly #outside: Outside;
   readonly #hosts: ((cuts: Cluster['fabric']['cuts']) => HostView)[];
@@ -72,6 +72,7 @@ export class Observer {
   constructor(cluster: Cluster, header: LabHeader, outside: Outside) {
     const machines = [...cluster.machines.values()];
     this.#cluster = cluster;
+    this.#machines = machines;
     cluster.fabric.changed.subscribe(() => {
       this.#cuts = undefined;
     });
@@ -80,6 +81,7 @@ export class Observer {
     this.#hosts = machines.map(hostOf);
     this.#containersOf = machines.map(containersOf);
     cluster.hostAdded.subscribe((machine) => {
+      machines.push(machine);
       this.#hosts.push(hostOf(machine));
       this.#containersOf.push(containersOf(machine));
       this.#differ?.add(machine);
@@ -115,7 +117,7 @@ export class Observer {
 
   /** The view with an outdated clock. It's the same object until anything else changes. */
   #untimedAround(hosts: readonly HostView[], swarm: SwarmView | undefined, containers: View['containers']): View {
-    const otherSwarms = this.#others([...this.#cluster.machines.values()], swarm);
+    const otherSwarms = this.#others(swarm);
     const traffic = this.#outside.traffic();
     const visitors = this.#outside.visitors();
     const drill = this.#outside.drill();
@@ -173,7 +175,7 @@ export class Observer {
 
   /** Changes of containers since the last call. An observer is asked either for these or for `changes`. */
   containerChanges(): Patch[] {
-    this.#containerChanges ??= [...this.#cluster.machines.values()].map((machine) => containerChangesOf(machine, {}));
+    this.#containerChanges ??= this.#machines.map((machine) => containerChangesOf(machine, {}));
     const patches: Patch[] = [];
     for (const changes of this.#containerChanges) for (const patch of changes()) patches.push(patch);
     return patches;
@@ -181,30 +183,29 @@ export class Observer {
 
   *#loadDiffer(): Co<void> {
     const { ViewDiffer } = yield* load(viewDiffer);
-    this.#differ = new ViewDiffer(this, [...this.#cluster.machines.values()], this.#published!);
+    this.#differ = new ViewDiffer(this, this.#machines, this.#published!);
   }
 
   /** The swarm from the leader's store, or from the last leader's if there is none. */
   swarm(hosts: readonly HostView[]): SwarmView | undefined {
-    const machines = [...this.#cluster.machines.values()];
-    for (const { host, engine } of machines) {
-      if (!host.powered || !engine.running || !engine.member.isManager) continue;
+    for (const { host, engine } of this.#machines) {
+      if (!host.powered || !engine.running || !engine.member.isLeader) continue;
       const { control, nodeId } = engine.member;
       const swarm = control && this.#swarmOf(control, nodeId);
       if (!swarm) continue;
       this.#known = swarm;
       return swarm;
     }
-    if (!this.#known || !machines.some(({ engine }) => engine.member.state !== 'inactive')) return undefined;
+    if (!this.#known || !this.#machines.some(({ engine }) => engine.member.state !== 'inactive')) return undefined;
     return this.#leaderless.of([this.#known, ...hosts]);
   }
 
   /** The swarms of managers that do not belong to the main one. */
-  #others(machines: readonly Machine[], main: SwarmView | undefined): readonly SwarmView[] {
+  #others(main: SwarmView | undefined): readonly SwarmView[] {
     const found: SwarmView[] = [];
-    for (const { host, engine } of machines) {
-      const { isManager, control, nodeId } = engine.member;
-      if (!main || !host.powered || !engine.running || !isManager || !control || main.nodes[nodeId]) continue;
+    for (const { host, engine } of this.#machines) {
+      const { isLeader, control, nodeId } = engine.member;
+      if (!main || !host.powered || !engine.running || !isLeader || !control || main.nodes[nodeId]) continue;
       let read = this.#otherSwarmOf.get(host.name);
       if (!read) this.#otherSwarmOf.set(host.name, (read = readSwarm()));
       const swarm = read(control, nodeId);
@@ -283,15 +284,15 @@ function containersOf({ host, engine }: Machine): () => readonly ContainerView[]
  */
 function readSwarm(): (control: Control, self: string) => SwarmView | undefined {
   const kinds = ['cluster', 'node', 'service', 'task', 'network', 'secret', 'config'] as const;
-  const lists = kinds.map(() => new Cached((objects: readonly Kinds[keyof Kinds][]) => objects, alike));
-  const taskView = present.cachedTaskView();
+  const lists = kinds.map(() => new Cached((objects: readonly Kinds[keyof Kinds][]) => objects));
+  const isOutdated = outdatedCheck();
   const view = new Cached(([clusters, nodes, services, tasks, networks, secrets, configs]: readonly unknown[]) =>
     present.swarm(
       {
         cluster: (clusters as SwarmObjects['cluster'][])[0],
         ...{ nodes, services, tasks, networks, secrets, configs },
       } as SwarmObjects,
-      taskView,
+      isOutdated,
     ),
   );
   let stored: readonly unknown[] = [];
@@ -314,7 +315,8 @@ function readSwarm(): (control: Control, self: string) => SwarmView | undefined 
     const nodes = list(control, 'node') as readonly Kinds['node'][];
     if (!nodes.some(({ id, managerStatus }) => id === self && managerStatus?.leader)) return undefined;
     follow(control);
-    stored = kinds.map((kind, i) => (kind === 'node' ? nodes : stale ? list(control, kind) : stored[i]));
+    if (stale || nodes !== stored[kinds.indexOf('node')])
+      stored = kinds.map((kind, i) => (kind === 'node' ? nodes : stale ? list(control, kind) : stored[i]));
     stale = false;
     return (stored[0] as readonly unknown[]).length === 0 ? undefined : view.of(stored);
   };

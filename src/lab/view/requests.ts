@@ -1,4 +1,5 @@
 import type { Exchange, NetFault, RequestTag } from '../../emulator/net/index.ts';
+import { Cached } from './cached.ts';
 import type { RequestView, View } from './view.ts';
 import type { Cluster } from '../cluster.ts';
 
@@ -19,21 +20,42 @@ type Requests = Pick<View, 'requests' | 'abandonedRequests'>;
 
 /** Records the requests of programs. Returns a function that reads them; a list stays the same until it has a new one. */
 export function requestsOf(cluster: Cluster): () => Requests {
-  let lists: Requests = { requests: [] };
-  cluster.fabric.exchanged.subscribe((exchanged) => {
-    lists = { ...lists, requests: appended(lists.requests, () => present(cluster, exchanged, exchanged.id)) };
-  });
+  const requests = new RecentList<RequestView>();
+  const abandoned = new RecentList<NonNullable<View['abandonedRequests']>[number]>();
+  let abandonedCount = 0;
+  cluster.fabric.exchanged.subscribe((exchanged) => requests.add(present(cluster, exchanged, exchanged.id)));
   cluster.fabric.attempted.subscribe(({ tag, kind, program, outcome, from: { name: from }, to, port }) => {
     if (!program || outcome !== undefined || kind === 'ping') return;
-    const request = { at: cluster.clock.now, from, to: shownAddress(from, to), port, ...commandOf(tag) };
-    lists = { ...lists, abandonedRequests: appended(lists.abandonedRequests ?? [], (id) => ({ id, ...request })) };
+    abandoned.add({
+      id: abandonedCount++,
+      at: cluster.clock.now,
+      from,
+      to: shownAddress(from, to),
+      port,
+      ...commandOf(tag),
+    });
   });
-  return () => lists;
+  const lists = new Cached((): Requests => ({
+    requests: requests.items,
+    ...(abandonedCount > 0 && { abandonedRequests: abandoned.items }),
+  }));
+  return () => lists.of([requests.items, abandoned.items]);
 }
 
-function appended<T extends { readonly id: number }>(list: readonly T[], create: (id: number) => T): T[] {
-  const kept = list.length < KEPT.most ? list : list.slice(1 - KEPT.least);
-  return [...kept, create((list.at(-1)?.id ?? -1) + 1)];
+/** The latest items of a list. They're only copied when they're read, which is seldom in a lab that publishes nothing. */
+class RecentList<T> {
+  readonly #items: T[] = [];
+  #copy: readonly T[] | undefined;
+
+  /** The same array until an item is added. */
+  get items(): readonly T[] {
+    return (this.#copy ??= [...this.#items]);
+  }
+
+  add(item: T): void {
+    if (this.#items.push(item) > KEPT.most) this.#items.splice(0, this.#items.length - KEPT.least);
+    this.#copy = undefined;
+  }
 }
 
 /** Requests to localhost show the machine's own name. */
@@ -56,9 +78,17 @@ function alertsShown(
     : {};
 }
 
+function containerIn(machines: Cluster['machines'], id: string) {
+  for (const { engine } of machines.values()) {
+    const container = engine.daemon.containers.byId(id);
+    if (container) return container;
+  }
+  return undefined;
+}
+
 function present({ clock, machines }: Cluster, exchanged: Exchange, id: number): RequestView {
   const { from, to, port, fault, status, answer, server, path } = exchanged;
-  const container = [...machines.values()].map(({ engine }) => engine.container(server ?? '')).find(Boolean);
+  const container = server === undefined ? undefined : containerIn(machines, server);
   return {
     id,
     at: clock.now,
@@ -68,7 +98,7 @@ function present({ clock, machines }: Cluster, exchanged: Exchange, id: number):
     outcome: fault ? outcomes[fault] : 'answered',
     status,
     answer,
-    taskId: container?.taskId,
+    taskId: container?.task?.taskId,
     containerId: container?.id,
     hops: path,
     ...commandOf(exchanged.tag),

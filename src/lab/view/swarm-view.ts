@@ -1,3 +1,4 @@
+import { onceEach } from '../../emulator/sim/index.ts';
 import { decodeUtf8 } from '../../emulator/sim/utf8.ts';
 import { decodeBase64 } from '../../emulator/text/base64.ts';
 import { fingerprintOf } from './fingerprint.ts';
@@ -16,22 +17,6 @@ import {
 } from '../../emulator/swarm/index.ts';
 import type { NodeView, ServiceModeName, ServiceView, SwarmNetworkView, SwarmView, TaskView } from './view.ts';
 
-/**
- * Computes a view once for each version of a store object. Store objects are immutable, so they can be compared by
- * reference.
- */
-function cached<O extends StoreObject, V>(make: (object: O) => V): (object: O) => V {
-  const known = new WeakMap<O, V>();
-  return (object) => {
-    let view = known.get(object);
-    if (view === undefined) {
-      view = make(object);
-      known.set(object, view);
-    }
-    return view;
-  };
-}
-
 interface Store {
   cluster: Cluster;
   nodes: readonly Node[];
@@ -42,22 +27,10 @@ interface Store {
   configs: readonly Config[];
 }
 
-/** Returns a `taskView` that only compares a task's spec with its service's again after one of its objects has changed. */
-export function cachedTaskView(): typeof taskView {
-  const known = new WeakMap<Task, { service: Service | undefined; node: Node | undefined; view: TaskView }>();
-  return (task, service, node) => {
-    const last = known.get(task);
-    if (last && last.service === service && last.node === node) return last.view;
-    const view = taskView(task, service, node);
-    known.set(task, { service, node, view });
-    return view;
-  };
-}
-
 /** The view of a swarm, from its leader's store. */
 export function swarm(
   { cluster, nodes, services, tasks, networks, secrets, configs }: Store,
-  viewOfTask = taskView,
+  check = isOutdated,
 ): SwarmView {
   const byService = new Map<string, Task[]>();
   for (const task of tasks) {
@@ -75,7 +48,7 @@ export function swarm(
     // Tasks without a service are network attachments of plain containers.
     tasks: keyed(
       tasks.filter(({ serviceId }) => serviceId !== ''),
-      (task) => viewOfTask(task, serviceOf.get(task.serviceId), nodeOf.get(task.nodeId)),
+      (task) => taskView(task, serviceOf.get(task.serviceId), nodeOf.get(task.nodeId), check),
     ),
     networks: networksView(networks),
     secrets: secretsView(secrets),
@@ -98,8 +71,12 @@ export const leaderOf = (nodes: readonly Node[]): string | undefined =>
 
 export const nodesView = (nodes: readonly Node[]): SwarmView['nodes'] => keyed(born(nodes), nodeView);
 
-export const taskView = (task: Task, service: Service | undefined, node: Node | undefined): TaskView =>
-  service !== undefined && !isOutdated(service, task, node) ? currentTask(task) : outdatedTask(task);
+export const taskView = (
+  task: Task,
+  service: Service | undefined,
+  node: Node | undefined,
+  check = isOutdated,
+): TaskView => (service !== undefined && !check(service, task, node) ? currentTask(task) : outdatedTask(task));
 
 function keyed<O extends StoreObject, V>(objects: readonly O[], view: (object: O) => V): Record<string, V> {
   const views: Record<string, V> = {};
@@ -107,7 +84,7 @@ function keyed<O extends StoreObject, V>(objects: readonly O[], view: (object: O
   return views;
 }
 
-const nodeView = cached<Node, NodeView>(({ id, meta, spec, description, machine, status, role, managerStatus }) => ({
+const nodeView = onceEach<Node, NodeView>(({ id, meta, spec, description, machine, status, role, managerStatus }) => ({
   id,
   hostname: machine ?? description?.Hostname ?? '',
   state: status.state,
@@ -138,7 +115,7 @@ const modeNames: readonly (readonly [keyof ServiceMode, ServiceModeName])[] = [
 
 const modeName = (mode: ServiceMode): ServiceModeName => modeNames.find(([key]) => mode[key])?.[1] ?? 'replicated';
 
-const serviceShape = cached<Service, Omit<ServiceView, 'running' | 'desired' | 'completed'>>(
+const serviceShape = onceEach<Service, Omit<ServiceView, 'running' | 'desired' | 'completed'>>(
   ({ id, meta, spec, previousSpec, specVersion, endpoint, updateStatus, jobStatus }) => ({
     id,
     name: spec.Name,
@@ -204,10 +181,10 @@ const task =
     since: object.status.timestamp,
   });
 
-const currentTask = cached<Task, TaskView>(task(true));
-const outdatedTask = cached<Task, TaskView>(task(false));
+const currentTask = onceEach<Task, TaskView>(task(true));
+const outdatedTask = onceEach<Task, TaskView>(task(false));
 
-const networkView = cached<Network, SwarmNetworkView>(({ id, spec, ipam }) => ({
+const networkView = onceEach<Network, SwarmNetworkView>(({ id, spec, ipam }) => ({
   id,
   name: spec.Name,
   driver: spec.Driver ?? 'overlay',
@@ -222,14 +199,14 @@ const networkView = cached<Network, SwarmNetworkView>(({ id, spec, ipam }) => ({
     }),
 }));
 
-const secretView = cached<Secret, SwarmView['secrets'][string]>(({ id, spec }) => ({
+const secretView = onceEach<Secret, SwarmView['secrets'][string]>(({ id, spec }) => ({
   id,
   name: spec.Name,
   labels: spec.Labels,
   fingerprint: fingerprintOf(decodeUtf8(decodeBase64(spec.Data ?? '') ?? new Uint8Array())),
 }));
 
-const configView = cached<Config, SwarmView['configs'][string]>(({ id, spec }) => ({
+const configView = onceEach<Config, SwarmView['configs'][string]>(({ id, spec }) => ({
   id,
   name: spec.Name,
   labels: spec.Labels,

@@ -1,5 +1,4 @@
 import type { Control, Kinds } from '../../emulator/swarm/index.ts';
-import { alike } from './same-version.ts';
 import { Cached } from './cached.ts';
 import type { Machine } from '../cluster.ts';
 import { containerChangesOf } from './container-changes.ts';
@@ -25,7 +24,7 @@ export class ViewDiffer {
   readonly #observer: Reader;
   readonly #machines: Machine[];
   readonly #containerChanges: (() => Patch[])[];
-  readonly #nodes = new Cached((nodes: Nodes) => nodes, alike);
+  readonly #nodes = new Cached((nodes: Nodes) => nodes);
   /** The view that the next patches are based on, without containers and the swarm. */
   #published: View;
   /** The swarm as it was published, while no leader is followed. */
@@ -76,8 +75,8 @@ export class ViewDiffer {
   /** The control API of the swarm's leader, with its nodes. */
   #leader(): { readonly control: Control; readonly nodes: Nodes } | undefined {
     for (const { host, engine } of this.#machines) {
-      const { control, nodeId, isManager } = engine.member;
-      if (!host.powered || !engine.running || !isManager || !control) continue;
+      const { control, nodeId, isLeader } = engine.member;
+      if (!host.powered || !engine.running || !isLeader || !control) continue;
       const nodes = this.#nodes.of(peek(control.list('node')) ?? []);
       if (nodes.some(({ id, managerStatus }) => id === nodeId && managerStatus?.leader)) return { control, nodes };
     }

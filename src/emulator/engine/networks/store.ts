@@ -22,6 +22,8 @@ export class NetworkStore {
   /** This node's name in the gossip on the networks that it shares with other nodes. */
   readonly #gossipName: string;
   readonly #networks = new Map<string, NodeNetwork>();
+  /** Undefined after a network has come or gone. */
+  #all: readonly NodeNetwork[] | undefined;
   /** Functions that end the subscription to a network's gossip, by network ID. */
   readonly #watches = new Map<string, Cancel>();
   readonly #marks = new Map<string, number>();
@@ -65,8 +67,9 @@ export class NetworkStore {
     return this.#host.plug.devices.get(bridgeName(network)) ?? this.overlayOf(network).bridge;
   }
 
+  /** The same array until a network comes or goes. */
   get all(): readonly NodeNetwork[] {
-    return [...this.#networks.values()];
+    return (this.#all ??= [...this.#networks.values()]);
   }
 
   byId(id: string): NodeNetwork | undefined {
@@ -205,11 +208,13 @@ export class NetworkStore {
 
   #add(network: NodeNetwork): NodeNetwork {
     this.#networks.set(network.id, network);
+    this.#all = undefined;
     return network;
   }
 
   delete(network: NodeNetwork): void {
     this.#networks.delete(network.id);
+    this.#all = undefined;
     this.#watches.get(network.id)?.();
     this.#watches.delete(network.id);
     if (network.scope === 'swarm') this.#host.plug.segment(network.id).resign(this.#host.name);

@@ -1,5 +1,5 @@
 import { ApiError, type NodeSpec } from '../../api/index.ts';
-import type { Co } from '../../sim/index.ts';
+import { onceEach, type Co } from '../../sim/index.ts';
 import { objectBody } from '../api/body.ts';
 import { Filters, versionOf } from '../api/parameters.ts';
 import { flag } from '../api/query.ts';
@@ -13,6 +13,7 @@ const known = ['name', 'id', 'label', 'node.label', 'role', 'membership'];
 /** /nodes (models moby daemon/cluster/nodes.go). */
 export function routes(daemon: Daemon): Route[] {
   const { swarm } = daemon;
+  const present = onceEach(presentNode);
 
   function* list(call: Call): Co<Answer> {
     const control = swarm.control();
@@ -32,7 +33,7 @@ export function routes(daemon: Daemon): Route[] {
         role(node.role) &&
         membership('accepted'),
     );
-    return { body: nodes.map((node) => presentNode(node)) };
+    return { body: nodes.map(present) };
   }
 
   function* update(call: Call): Co<Answer> {
@@ -51,7 +52,7 @@ export function routes(daemon: Daemon): Route[] {
       'GET',
       '/nodes/{id}',
       function* (call) {
-        return { body: presentNode(yield* swarm.find('node', call.id)) };
+        return { body: present(yield* swarm.find('node', call.id)) };
       },
     ],
     [

@@ -5,6 +5,8 @@ import { updateDefaults, withDefaults } from '../../swarm/defaults.ts';
 import type { Cluster, Config, Network, Node, Secret, Service, StoreObject, Task } from '../../swarm/objects.ts';
 import { shaped } from './shape.ts';
 
+/* The routes give all clients the same answer for one version of an object, so a client must not change it. */
+
 /** Answer of GET /tasks/{id}. */
 export function presentTask(task: Task): Record<string, unknown> {
   const { status, spec } = task;

@@ -1,5 +1,5 @@
 import { ApiError, type ServiceSpec } from '../../api/index.ts';
-import { lazy, type Co } from '../../sim/index.ts';
+import { lazy, onceEach, type Co } from '../../sim/index.ts';
 import type { Service } from '../../swarm/objects.ts';
 import { objectBody } from '../api/body.ts';
 import { Filters, versionOf } from '../api/parameters.ts';
@@ -32,6 +32,7 @@ function pullingAs(auth: string | undefined, spec: ServiceSpec): ServiceSpec {
 /** /services (models moby daemon/cluster/services.go). */
 export function routes(daemon: Daemon): Route[] {
   const { swarm } = daemon;
+  const present = onceEach(presentService);
 
   function* list(call: Call): Co<Answer> {
     const control = swarm.control();
@@ -44,13 +45,13 @@ export function routes(daemon: Daemon): Route[] {
         filters.is('mode', modeOf(spec)) &&
         filters.is('runtime', 'container'),
     );
-    if (!flag(call.query, 'status')) return { body: services.map((service) => presentService(service)) };
+    if (!flag(call.query, 'status')) return { body: services.map(present) };
     const statuses = yield* control.serviceStatuses(services.map(({ id }) => id));
     return {
       body: services.map((service) => {
         const { running = 0, desired = 0, completed = 0 } = statuses.get(service.id) ?? {};
         const ServiceStatus = { RunningTasks: running, DesiredTasks: desired, CompletedTasks: completed };
-        const { JobStatus, ...rest } = presentService(service);
+        const { JobStatus, ...rest } = present(service);
         return { ...rest, ServiceStatus, ...(JobStatus ? { JobStatus } : {}) };
       }),
     };
@@ -116,7 +117,8 @@ export function routes(daemon: Daemon): Route[] {
       'GET',
       '/services/{id}',
       function* (call) {
-        return { body: presentService(yield* one(call), flag(call.query, 'insertDefaults')) };
+        const service = yield* one(call);
+        return { body: flag(call.query, 'insertDefaults') ? presentService(service, true) : present(service) };
       },
     ],
     [

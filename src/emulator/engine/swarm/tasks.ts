@@ -1,6 +1,6 @@
 import { ApiError } from '../../api/index.ts';
-import { lazy, type Co } from '../../sim/index.ts';
-import { isOutdated } from '../../swarm/index.ts';
+import { lazy, onceEach, type Co } from '../../sim/index.ts';
+import { outdatedCheck } from '../../swarm/index.ts';
 import type { Task } from '../../swarm/objects.ts';
 import { Filters } from '../api/parameters.ts';
 import type { Answer, Call, Route } from '../api/call.ts';
@@ -20,6 +20,8 @@ const states =
 /** /tasks (models moby daemon/cluster/tasks.go). */
 export function routes(daemon: Daemon): Route[] {
   const { swarm } = daemon;
+  const present = onceEach(presentTask);
+  const isOutdated = outdatedCheck();
 
   function* list(call: Call): Co<Answer> {
     const control = swarm.control();
@@ -41,14 +43,14 @@ export function routes(daemon: Daemon): Route[] {
         (services.length === 0 || services.includes(task.serviceId)) &&
         (nodes.length === 0 || nodes.includes(task.nodeId)) &&
         filters.prefix('id', task.id) &&
-        filters.prefix('name', taskName(task)) &&
+        filters.any('name', (wanted) => taskName(task).startsWith(wanted)) &&
         filters.labels('label', task.spec.ContainerSpec?.Labels ?? {}) &&
         desired(task.desiredState) &&
         filters.is('runtime', 'container') &&
         task.serviceId !== '' &&
         filters.any('_up-to-date', (value) => ['1', 'true'].includes(value) === isUpToDate(task)),
     );
-    return { body: tasks.map(presentTask) };
+    return { body: tasks.map(present) };
   }
 
   return [
@@ -57,7 +59,7 @@ export function routes(daemon: Daemon): Route[] {
       'GET',
       '/tasks/{id}',
       function* (call) {
-        return { body: presentTask(yield* swarm.find('task', call.id)) };
+        return { body: present(yield* swarm.find('task', call.id)) };
       },
     ],
     [

@@ -103,9 +103,9 @@ export class ControlServer {
   }
 
   /** Executes a call on the leader. */
-  *execute({ method, args }: ControlCall): Co<unknown> {
+  execute({ method, args }: ControlCall): Co<unknown> {
     const leader = this.#leader as unknown as Readonly<Record<string, (...args: unknown[]) => Co<unknown>>>;
-    return yield* leader[method]?.(...args) ?? fail('Unimplemented', `unknown method ${method}`);
+    return leader[method]?.(...args) ?? fail('Unimplemented', `unknown method ${method}`);
   }
 
   #traced(call: Co<unknown>): Co<unknown> {
@@ -146,6 +146,7 @@ export class LeaderControl implements Omit<Control, 'watch'> {
   readonly #leader: Leader;
   readonly #raft: Raft;
   readonly #dispatcher: Dispatcher;
+  readonly #managers = new WeakMap<Node, Node>();
 
   constructor(leader: Leader, raft: Raft, dispatcher: Dispatcher) {
     this.#leader = leader;
@@ -163,13 +164,19 @@ export class LeaderControl implements Omit<Control, 'watch'> {
     return kind === 'node' ? (this.#withStatus(object as Node) as Kinds[K]) : object;
   }
 
-  /** A node object with the state of the node as a member of the raft group. */
+  /** A node object with the state of the node as a member of the raft group. It's the same object until either changes. */
   #withStatus(node: Node): Node {
     const raft = this.#raft;
     const peer = raft.members.get(node.id);
     if (!peer) return node;
     const reachability = raft.reachable(node.id) ? 'reachable' : 'unreachable';
-    return { ...node, managerStatus: { leader: raft.leader === node.id, reachability, addr: peer.addr } };
+    const leader = raft.leader === node.id;
+    const known = this.#managers.get(node);
+    const was = known?.managerStatus;
+    if (known && was?.leader === leader && was.reachability === reachability && was.addr === peer.addr) return known;
+    const manager: Node = { ...node, managerStatus: { leader, reachability, addr: peer.addr } };
+    this.#managers.set(node, manager);
+    return manager;
   }
 
   #write<T>(work: (tx: Transaction) => T): Co<T> {

@@ -130,6 +130,10 @@ class SwarmNode implements Member {
     return this.#manager !== undefined;
   }
 
+  get isLeader(): boolean {
+    return this.#manager?.manager.dispatcher !== undefined;
+  }
+
   get control(): Control | undefined {
     return this.#manager?.manager.control;
   }

@@ -68,3 +68,15 @@ export function isOutdated(service: Service, task: Task, node: Node | undefined)
   if (!same(Placement, task.spec.Placement)) return !node || !suits(node, TaskTemplate);
   return task.endpoint !== undefined && !same(EndpointSpec, task.endpoint.spec);
 }
+
+/** Returns an `isOutdated` that only compares a task's spec with its service's again after one of its objects has changed. */
+export function outdatedCheck(): typeof isOutdated {
+  const known = new WeakMap<Task, { service: Service; node: Node | undefined; result: boolean }>();
+  return (service, task, node) => {
+    const last = known.get(task);
+    if (last?.service === service && last.node === node) return last.result;
+    const result = isOutdated(service, task, node);
+    known.set(task, { service, node, result });
+    return result;
+  };
+}
