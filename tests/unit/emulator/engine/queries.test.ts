@@ -71,7 +71,7 @@ describe('a service with an incomplete spec', () => {
     const bench = await Bench.open();
     bench.formSwarm();
     const id = bench.service('web', 1, { Image: 'web:1.0' });
-    const { Spec, Version } = bench.ask('GET', `/services/${id}`).body;
+    const { Spec, Version } = structuredClone(bench.ask('GET', `/services/${id}`).body);
     Spec.TaskTemplate.Placement = { Preferences: [{}] };
     expect(bench.ask('POST', `/services/${id}/update?version=${Version.Index}`, Spec).status).toBe(200);
     bench.service('next', 1, { Image: 'web:1.0' });
