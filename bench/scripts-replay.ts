@@ -15,11 +15,14 @@ export interface Report {
   readonly cold: number;
   /** All scripts after that, without patches, as in the copies that tests and graders use. */
   readonly warm: number;
-  /** The first script once more, with its patches. */
+  /** The first script again, with its patches. */
   readonly watched: number;
   /** Hashes. `output` has all that the labs sent, and `budget` how many steps each event spent. */
   readonly results: Readonly<Record<'digests' | 'events' | 'output' | 'budget', string>>;
 }
+
+/** The fewest replays that a warm figure adds up. A single one would mostly measure the compiler. */
+const REPEATS = 4;
 
 const [entry, file] = process.argv.slice(2) as [string, string];
 const scripts = JSON.parse(readFileSync(file, 'utf8')) as Recorded[];
@@ -50,8 +53,8 @@ async function replay({ header, lines, until }: Recorded, publishes: boolean): P
 }
 
 const cold = await replay(scripts[0]!, true);
-let warm = 0;
-for (const script of scripts) warm += await replay(script, false);
-const watched = await replay(scripts[0]!, true);
+let [warm, watched] = [0, 0];
+for (let i = 0; i < Math.max(REPEATS, scripts.length); i++) warm += await replay(scripts[i % scripts.length]!, false);
+for (let i = 0; i < REPEATS; i++) watched += await replay(scripts[0]!, true);
 const hashes = Object.entries(results).map(([key, values]) => [key, hash('sha1', JSON.stringify(values))]);
 console.log(JSON.stringify({ cold, warm, watched, results: Object.fromEntries(hashes) as unknown }));
