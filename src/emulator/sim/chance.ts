@@ -36,10 +36,12 @@ function finish(state: Words): Words {
 export const mix = (seed: string, ...parts: readonly (string | number)[]): Words =>
   finish(absorb(INITIAL, [seed, ...parts].join('\u0000')));
 
-/** The draws of one kind and owner: how many there were, and the hash of all parts but their number. */
+/** The draws of one kind. */
 interface Series {
-  count: number;
+  /** The state of their hashes after the seed and the kind. */
   readonly state: Words;
+  /** By owner. */
+  readonly counts: Map<string, number>;
 }
 
 /**
@@ -49,8 +51,7 @@ interface Series {
 export class Chance {
   readonly #seed: string;
   readonly #known: Map<string, string>;
-  /** By kind and owner. */
-  readonly #series = new Map<string, Map<string, Series>>();
+  readonly #series = new Map<string, Series>();
 
   /** @param known IDs that owners get first, by kind and owner: `node/swarm-worker1`; each is given once */
   constructor(seed: string, known = new Map<string, string>()) {
@@ -59,12 +60,12 @@ export class Chance {
   }
 
   #draw(kind: string, owner: string): Words {
-    let owners = this.#series.get(kind);
-    if (!owners) this.#series.set(kind, (owners = new Map<string, Series>()));
-    let series = owners.get(owner);
+    let series = this.#series.get(kind);
     if (!series)
-      owners.set(owner, (series = { count: 0, state: absorb(INITIAL, `${this.#seed}\0${kind}\0${owner}\0`) }));
-    return finish(absorb(series.state, String(series.count++)));
+      this.#series.set(kind, (series = { state: absorb(INITIAL, `${this.#seed}\0${kind}\0`), counts: new Map() }));
+    const n = series.counts.get(owner) ?? 0;
+    series.counts.set(owner, n + 1);
+    return finish(absorb(absorb(series.state, owner), `\0${n}`));
   }
 
   /** A fraction in [0, 1). */
