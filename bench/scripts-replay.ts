@@ -5,6 +5,7 @@
 import { hash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
+import { Budget } from '../src/emulator/sim/budget.ts';
 import type * as LabModule from '../src/lab/index.ts';
 import { busyInAllThreads } from './measure.ts';
 import type { Recorded } from './scripts-record.ts';
@@ -34,10 +35,12 @@ async function replay({ header, lines, until }: Recorded, publishes: boolean): P
   const { advanceTo, createLab } = (await import(pathToFileURL(entry).href)) as typeof LabModule;
   const lab = createLab(header, { publishes });
   const { clock } = lab.cluster;
-  const spend = clock.budget.spend.bind(clock.budget);
+  // Emulators before 0.8.0 have no budget.
+  const { budget = new Budget() } = clock as Partial<typeof clock>;
+  const spend = budget.spend.bind(budget);
   let spent = 0;
-  clock.budget.spend = (steps = 1) => {
-    if (clock.budget.account) spent += steps * clock.steps;
+  budget.spend = (steps = 1) => {
+    if (budget.account) spent += steps * clock.steps;
     spend(steps);
   };
   const output: unknown[] = [];
