@@ -218,7 +218,10 @@ function* runSimple(sh: Shell, node: Command, io: Io): Co<number> {
     }
     sh.vars.set('_', words.at(-1) ?? '');
     const run = sh.functions.has(name) ? callFunction : builtinOf(sh, name) ? callBuiltin : undefined;
-    if (run) return yield* withAssignments(sh, assignments, files, () => runTraced(sh, run, assignments, words, files));
+    if (run) {
+      const body = (): Co<number> => inTurn(trace(sh, io, assignments, words), () => run(sh, words, files));
+      return yield* withAssignments(sh, assignments, files, body);
+    }
     const env = yield* environment(sh, assignments, files);
     yield* trace(sh, io, assignments, words, env);
     return yield* runProgram(sh, words, env, files);
@@ -227,15 +230,9 @@ function* runSimple(sh: Shell, node: Command, io: Io): Co<number> {
   }
 }
 
-function* runTraced(
-  sh: Shell,
-  run: typeof callBuiltin,
-  assignments: readonly Assignment[],
-  words: readonly string[],
-  io: Io,
-): Co<number> {
-  yield* trace(sh, io, assignments, words);
-  return yield* run(sh, words, io);
+function* inTurn<T>(first: Co<void>, next: () => Co<T>): Co<T> {
+  yield* first;
+  return yield* next();
 }
 
 /** Starts a simple command without waiting for it if it is a program; returns undefined for other commands. */
