@@ -1,8 +1,11 @@
 /*
  * `node bench/thinking.ts [LESSON...]`: what thinking costs. A learner solves a lesson at once, or spreads the same
- * commands over 45 minutes, with and without the clock's rests. This prints the CPU time of replaying each lab, as a
+ * commands over 45 minutes. This prints the CPU time of replaying each lab, as a
  * reload or an undo does, of a project's test, and of grading the last step, as multiples of the first learner's.
+ *
+ *   --no-rests  keeps the clock running, which takes minutes for a project
  */
+import { parseArgs } from 'node:util';
 import { checkScript } from '../src/client/grading/check-script.ts';
 import { replay } from '../src/client/grading/replay.ts';
 import { finish } from '../src/course/prove/prove.ts';
@@ -22,8 +25,10 @@ import { busy, median } from './measure.ts';
 const usual = ['first-swarm', 'rolling-updates', 'stacks', 'shop-orders', 'shop-vacation'];
 const keysPerSecond = 5;
 
+const { values, positionals } = parseArgs({ allowPositionals: true, options: { 'no-rests': { type: 'boolean' } } });
+
 /** Thinks for a while before each input, and then takes the time to type it. */
-function learner(thought: number, mayRest: boolean): Pause {
+function learner(thought: number): Pause {
   const quiets = new WeakMap<Lab, Quiet>();
   return function* (local, step, next) {
     const { lab } = local;
@@ -33,7 +38,7 @@ function learner(thought: number, mayRest: boolean): Pause {
     for (const end = lab.now + thought; lab.now < end; yield* local.advance(second / 10)) {
       const { verdicts, met } = local.tracker.standing;
       const isWaiting = needsTime(verdicts, lab.now) && !met;
-      if (quiet.isQuiet() && mayRest && !isWaiting) break;
+      if (quiet.isQuiet() && !values['no-rests'] && !isWaiting) break;
     }
     if (next.type === 'exec') yield* local.advance((next.command.length / keysPerSecond) * second);
   };
@@ -66,15 +71,13 @@ async function costsOf(lesson: Lesson, shared: SharedLab): Promise<Record<string
   };
 }
 
-for (const id of process.argv.length > 2 ? process.argv.slice(2) : usual) {
+for (const id of positionals.length > 0 ? positionals : usual) {
   const lesson = await readLesson(id);
   const thought = (45 * minute) / lesson.steps.flatMap(({ solution }) => solution).length;
   const costsFor = async (pause: Pause) =>
     costsOf(lesson, (await typedSolutions(lesson, pause)).get(lesson.steps.at(-1)!.id)!);
-  const atOnce = await costsFor(learner(0, true));
-  for (const mayRest of [true, false]) {
-    const costs = Object.entries(await costsFor(learner(thought, mayRest)));
-    const ratios = costs.map(([name, cost]) => `${name} ${(cost / atOnce[name]!).toFixed(2)}`);
-    console.log(`${id}, ${mayRest ? 'with' : 'without'} rests: ${ratios.join(', ')}`);
-  }
+  // The first lab also warms up the emulator.
+  const [, atOnce, spread] = [await costsFor(learner(0)), await costsFor(learner(0)), await costsFor(learner(thought))];
+  const ratios = Object.entries(spread).map(([name, cost]) => `${name} ${(cost / atOnce[name]!).toFixed(2)}`);
+  console.log(`${id}: ${ratios.join(', ')}`);
 }
