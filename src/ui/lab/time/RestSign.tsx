@@ -25,7 +25,7 @@ export function RestSign({ t }: { t: Messages }): JSX.Element | null {
       title={t.aboutResting}
       onClick={({ currentTarget }) => keepRunning(currentTarget)}
     >
-      <Icon name="moon" size={14} />
+      <Icon name="asleep" size={14} />
       <span>{t.resting}</span>
     </button>
   );

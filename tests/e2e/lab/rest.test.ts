@@ -1,0 +1,34 @@
+import { expect, type Page } from '@playwright/test';
+import { common as en } from '../../../src/ui/words/en/index.ts';
+import { violations } from '../../support/axe.ts';
+import { test } from '../fixtures.ts';
+import { HostTerminal } from '../host-terminal.ts';
+
+/** Lets a minute pass on the lab's clock, and waits until it has either moved on or come to rest. */
+async function waitAMinute(page: Page): Promise<void> {
+  const until = await page.evaluate(() => {
+    const { lab } = document.labPage!;
+    lab.advanceTo(lab.run!.now + 60_000_000);
+    return lab.run!.now + 61_000_000;
+  });
+  await page.waitForFunction((time) => {
+    const { lab } = document.labPage!;
+    return lab.isResting || lab.run!.now > time;
+  }, until);
+}
+
+test('a settled lab rests until the next key, unless the learner keeps it running', async ({ page }) => {
+  await page.goto('/en/service-modes/');
+  const terminal = new HostTerminal(page, 'swarm-manager');
+  await terminal.expectPrompt();
+  const sign = page.getByRole('button', { name: en.resting });
+  await expect.poll(() => waitAMinute(page).then(() => sign.isVisible())).toBe(true);
+  expect(await violations(page, { within: '.time' })).toEqual([]);
+
+  expect(await terminal.output('echo awake')).toContain('awake');
+  await waitAMinute(page);
+  await sign.press('Enter');
+  await expect(page.locator('.time :focus')).toBeVisible();
+  await waitAMinute(page);
+  await expect(sign).toHaveCount(0);
+});
