@@ -28,6 +28,7 @@ steps:
   decode:
     diagram: data
     focus: registry-config
+    diagnosis: false
     checks:
       - question: addr
       - { id: decoded, printed: 'addr: :', by: [docker config inspect registry-config, base64, jq, openssl] }

@@ -49,6 +49,7 @@ steps:
   second:
     diagram: containers
     focus: [web, web2]
+    diagnosis: false
     checks:
       - { container: web2, host: swarm-manager }
       - question: note
@@ -62,6 +63,7 @@ steps:
   logs:
     diagram: containers
     focus: db
+    diagnosis: false
     checks:
       - { id: read, printed: POSTGRES_PASSWORD, by: docker logs db }
       - { id: created, run: docker logs db, quiet: true }

@@ -11,6 +11,7 @@ setup:
 steps:
   paused:
     diagram: replicas
+    diagnosis: false
     checks:
       - { service: web, update: paused }
       - question: reached

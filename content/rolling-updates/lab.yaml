@@ -83,6 +83,7 @@ steps:
   what-replaces:
     diagram: history
     focus: solo
+    diagnosis: false
     setup:
       - visitors: off
     checks:

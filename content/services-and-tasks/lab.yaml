@@ -19,6 +19,7 @@ steps:
   find-it:
     diagram: replicas
     focus: myweb
+    diagnosis: false
     checks:
       - question: where
       - question: named

@@ -159,6 +159,7 @@ steps:
   hand-over:
     diagram: stack
     focus: app
+    diagnosis: false
     setup:
       - visitors: off
     checks:

@@ -80,7 +80,7 @@ const step = z.strictObject({
     .boolean()
     .optional()
     .describe(
-      "The learner has to find a cause or an answer, so the diagram hides it until they've solved the step or asked why.",
+      "`true` if the learner has to find a cause, which the diagram [hides](diagrams.md#what-a-diagram-holds-back) until they've solved the step or asked why. Without it, that happens while a `<Question>` is open, and `false` turns that off.",
     ),
   found: z
     .string()

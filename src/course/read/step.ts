@@ -98,7 +98,7 @@ export function mergeStep(
     ...(entry.diagram && { diagram: entry.diagram }),
     ...(entry.focus && { focus: focusFrom(entry.focus) }),
     ...(captions.length > 0 && { captions }),
-    ...(entry.diagnosis && { diagnosis: true }),
+    ...(entry.diagnosis !== undefined && { diagnosis: entry.diagnosis }),
     ...(entry.found !== undefined && { found: entry.found }),
     ...(entry.introduces && { introduces: entry.introduces }),
     title: mapLanguages(texts, ({ title }) => title),

@@ -128,8 +128,11 @@ export interface Step {
   readonly focus?: Focus;
   /** Of those that apply, the last is shown. They have no effect on the lab or its marks. */
   readonly captions?: readonly Caption[];
-  /** The learner has to find a cause or an answer, so the diagram hides it until the step is solved or they ask why. */
-  readonly diagnosis?: true;
+  /**
+   * Whether the learner has to find a cause, which the diagram hides until the step is solved or they ask why. If it's
+   * absent, the diagram does so while one of the goal's questions is open.
+   */
+  readonly diagnosis?: boolean;
   /** Output that shows that they have found it. From then on, the diagram shows it too. */
   readonly found?: string;
   /** The second hint; by default the solution with blanks. The third is the solution. */

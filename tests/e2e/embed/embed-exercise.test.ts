@@ -199,3 +199,31 @@ test('a lesson’s text scrolls to its explanation, which points at the terminal
   await expect(lab!.frame.locator('.own-output')).toBeInViewport(labTime);
   await expect(lab!.frame.locator('.xterm-rows > [data-marked]')).toContainText('replicated');
 });
+
+test("a task's details wait for the answer to its step's question", async ({ page, host, baseURL }) => {
+  const options = { label: 'A missing label', memory: 'Too little memory' };
+  const asking = {
+    setup: ['docker service create -d --name shop --restart-condition none alpine:3.22 false', 'sleep 20'],
+    steps: [
+      {
+        title: 'Find out what happened',
+        checks: [{ question: 'why' }, { service: 'shop', running: 1 }],
+        questions: { why: { question: 'Why?', options, answer: 'label', reason: 'So.' } },
+        solution: ['docker service update --args "sleep 1d" shop'],
+      },
+    ],
+  };
+  await page.setViewportSize({ width: 1300, height: 800 });
+  await host(element(baseURL, json(JSON.stringify(asking)), 'height="700"'));
+  const [lab] = await EmbeddedLab.all(page);
+  await lab!.start();
+  const { frame } = lab!;
+  const details = frame.locator('.workload-details');
+  await frame.locator('.diagram .host .cell').first().click();
+  await expect(details).toContainText('shop.1');
+  await expect(details).not.toContainText(/non-zero exit|alpine/);
+  await page.keyboard.press('Escape');
+  await frame.getByText(options.label).click();
+  await frame.locator('.diagram .host .cell').first().click();
+  await expect(details).toContainText(/alpine.*non-zero exit/);
+});

@@ -8,7 +8,7 @@ import { violations } from '../../support/axe.ts';
 import { EmbeddedLab, openHost } from '../embed-host.ts';
 import { labTime, test } from '../fixtures.ts';
 import { HostTerminal, languages, type Language } from '../host-terminal.ts';
-import { setSpeed } from '../lab-menus.ts';
+import { pressInLabMenu, setSpeed } from '../lab-menus.ts';
 import { layoutFaults } from '../layout-faults.ts';
 
 const full = { tag: '@full' };
@@ -218,6 +218,17 @@ test('a diagnosis shows its cause once a command has printed it', async ({ page 
   await expect(diagramOf(page)).not.toContainText('Log of');
   await terminal.run('du -sh /var/lib/docker/containers/*/*.log');
   await expect(diagramOf(page)).toContainText('Log of api.1');
+});
+
+test('the table holds back the same cause as the diagram', async ({ page }) => {
+  await page.goto('/en/placement/#reserve');
+  await new HostTerminal(page, 'swarm-manager').enter();
+  await pressInLabMenu(page, en.asTable);
+  const table = page.locator('.cluster-table');
+  await expect(table).toContainText('Pending', labTime);
+  await expect(table).not.toContainText('no suitable node');
+  await table.locator('.ask-why:visible').first().click();
+  await expect(table).toContainText('no suitable node');
 });
 
 test("a lesson's still is only for print", full, async ({ page }) => {

@@ -90,7 +90,7 @@ const freeStep = (title: Text): StepData => ({
 });
 
 function stepOf(step: StepEntry, i: number): StepData {
-  const { title, goal = title, setup, checks, hint, unaided, diagram, focus, captions, solution } = step;
+  const { title, goal = title, setup, checks, hint, unaided, diagnosis, diagram, focus, captions, solution } = step;
   return {
     id: stepId(step, i),
     title,
@@ -100,6 +100,7 @@ function stepOf(step: StepEntry, i: number): StepData {
     hint: hint ?? defaultHint,
     ...(!hint && { hasNoOwnHint: true }),
     ...(unaided && { unaided: true }),
+    ...(diagnosis !== undefined && { diagnosis }),
     ...(diagram && { diagram }),
     ...(focus && { focus: focusFrom(focus) }),
     ...(captions.length > 0 && { captions }),

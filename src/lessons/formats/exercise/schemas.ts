@@ -97,6 +97,7 @@ function step(hosts: Hosts, given: Plain) {
     ...goalTextFields,
     hint: z.optional(readerText),
     unaided: z.optional(z.boolean()),
+    diagnosis: z.optional(z.boolean()),
     diagram: z.optional(z.enum(diagramNames)),
     focus: z.optional(chosen<string | string[]>((value) => (Array.isArray(value) ? z.array(z.string()) : z.string()))),
     conditions: z.optional(dictionary(z.string(), z.unknown())),

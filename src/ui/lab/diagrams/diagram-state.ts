@@ -37,7 +37,9 @@ export class DiagramState {
   /** See `Scene.since`. */
   readonly since = signal<Micros | undefined>(undefined);
   readonly playback = new Playback();
-  /** Whether the learner has yet to find a cause that a diagram would give away. */
+  /** Whether the step's goal has a question that the learner hasn't answered correctly yet. */
+  readonly awaitsAnswer;
+  /** Whether the learner has yet to find a cause or an answer that a diagram would give away. */
   readonly hidesCause;
   /** The learner's latest command. If that was in another step, it keeps its time, but no request counts as its own. */
   readonly command;
@@ -68,6 +70,9 @@ export class DiagramState {
     });
     this.preset = preset.diagram;
     this.#presetFocus = preset.focus;
+    this.awaitsAnswer = computed(
+      () => this.step?.checks.some(({ question }) => question && !lesson!.progress.answerTo(question)?.right) ?? false,
+    );
     const hasAsked = signal(false);
     this.hidesCause = computed(() => {
       const [{ step }, access] = [this, why.access.value];
@@ -75,7 +80,7 @@ export class DiagramState {
       if (!lesson || !step || hasAsked.value || lesson.progress.isSolved(step.id)) return false;
       const { found } = step;
       if (found && transcript.commandsIn(step.id).some(({ output }) => output.includes(found))) return false;
-      return lesson.lesson.kind === 'challenge' || step.diagnosis === true || step.unaided === true;
+      return lesson.lesson.kind === 'challenge' || step.unaided === true || (step.diagnosis ?? this.awaitsAnswer.value);
     });
 
     effect(() => {
@@ -122,7 +127,8 @@ export class DiagramState {
     const { step } = this;
     // Even without details, a diagram of the learner's choice could show what is wrong.
     // In a challenge, so could the diagram's name.
-    if (this.hidesCause.value) return (this.#lesson?.lesson.kind !== 'challenge' && step?.diagram) || 'replicas';
+    if (this.hidesCause.value)
+      return (this.#lesson?.lesson.kind !== 'challenge' && step && (this.preset ?? step.diagram)) || 'replicas';
     return this.illustration.value?.diagram ?? this.chosen.value ?? this.preset ?? step?.diagram;
   }
 

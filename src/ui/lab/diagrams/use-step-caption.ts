@@ -3,7 +3,6 @@ import type { Step } from '../../../lessons/model/schema.ts';
 import { isUnsettled } from '../../lesson/goal/prediction-state.ts';
 import type { LabPage } from '../lab-page.ts';
 import type { Picture } from '../map/model/picture.ts';
-import { awaitsAnswer } from './withheld.ts';
 
 /**
  * The step's own sentence for a picture of the present, if it has one that may be shown.
@@ -26,7 +25,7 @@ function hasOpenQuestion(page: LabPage, { id, predictions = {} }: Step): boolean
   // A question in <Afterwards> counts while it's still hidden, or the caption would answer it in advance.
   const unanswered = `.step[data-step="${CSS.escape(id)}"] .explain > .box:not(:has(:checked, [open]))`;
   return (
-    awaitsAnswer(page) ||
+    page.diagrams.awaitsAnswer.value ||
     Object.keys(predictions).some((each) => isUnsettled(page, id, each)) ||
     document.querySelector(unanswered) !== null
   );

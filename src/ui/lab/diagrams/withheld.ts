@@ -9,7 +9,3 @@ export function reasonToWithhold(page: LabPage): 'cause' | 'prediction' | undefi
   const isOpen = Object.keys(step.predictions ?? {}).some((id) => awaitsPrediction(page, step.id, id));
   return isOpen ? 'prediction' : undefined;
 }
-
-/** Whether the step's goal has a question that the learner hasn't answered correctly yet. */
-export const awaitsAnswer = ({ lesson, diagrams: { step } }: LabPage): boolean =>
-  step?.checks.some(({ question }) => question && !lesson!.progress.answerTo(question)?.right) ?? false;

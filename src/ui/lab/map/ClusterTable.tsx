@@ -16,11 +16,14 @@ import { VisitorStrip } from './visitors/VisitorStrip.tsx';
 import { aboutTask } from '../why/subjects.ts';
 import { WhyButton } from '../why/WhyButton.tsx';
 import { useLab } from '../context.tsx';
+import { withoutTaskErrors } from '../hidden-causes.ts';
 import { WhyPins } from '../why/WhyPins.tsx';
 
 /** The cluster as a table: the same rows as on the map, in the same order and the same words. */
-export default function ClusterTable({ view, palette, t }: { view: View; palette: Palette; t: Messages }): JSX.Element {
-  const { why } = useLab();
+export default function ClusterTable(props: { view: View; palette: Palette; t: Messages }): JSX.Element {
+  const { palette, t } = props;
+  const { why, diagrams } = useLab();
+  const view = diagrams.hidesCause.value ? withoutTaskErrors(props.view) : props.view;
   const services = viewsBySwarm(view).flatMap(({ swarm }) => Object.values(swarm?.services ?? {}));
   const waiting = viewsBySwarm(view).flatMap((each) => withoutNode(each, t));
   return (

@@ -1,4 +1,3 @@
-import { awaitsAnswer } from '../diagrams/withheld.ts';
 import type { LabPage } from '../lab-page.ts';
 import { Directory } from './directory.ts';
 import type { Knowledge } from './mentions.ts';
@@ -12,6 +11,6 @@ export function knowledgeOf(page: LabPage): () => Knowledge | undefined {
     if (!view || !page.lab.isReady) return undefined;
     const isCurrent = (['swarm', 'hosts', 'containers'] as const).every((part) => directory?.view[part] === view[part]);
     if (!directory || !isCurrent) directory = new Directory(view, history.tasks);
-    return { directory, isDiscreet: withholdsDetails(page) || awaitsAnswer(page) };
+    return { directory, isDiscreet: withholdsDetails(page) || page.diagrams.awaitsAnswer.value };
   };
 }

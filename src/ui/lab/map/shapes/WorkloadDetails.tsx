@@ -3,6 +3,7 @@ import type { View } from '../../../../lab/index.ts';
 import { closeAfterChoice } from '../../../controls/MoreMenu.tsx';
 import { Status } from '../../../controls/status.tsx';
 import { fill, type Messages } from '../../../words/index.ts';
+import { useLiveLab } from '../../context.tsx';
 import { Commands } from '../Commands.tsx';
 import { aboutTask } from '../../why/subjects.ts';
 import { WhyButton } from '../../why/WhyButton.tsx';
@@ -40,6 +41,9 @@ export default function WorkloadDetails(props: Props): JSX.Element {
   const { workload, view, t } = props;
   const { row, name, glyph, word } = workload;
   const earlier = row ? predecessorsOf(row.task!, view, t) : [];
+  const diagrams = useLiveLab()?.diagrams;
+  // A question may be about any of them.
+  const facts = diagrams?.hidesCause.value && diagrams.awaitsAnswer.value ? [] : factsOf(props);
   return (
     <section class="workload-details" role="group" aria-label={name} onClickCapture={closeAfterChoice}>
       <p>
@@ -48,17 +52,19 @@ export default function WorkloadDetails(props: Props): JSX.Element {
         {row && <WhyButton {...aboutTask(row)} isExpected />}
         {view.swarm && isStandalone(workload) && t.standalone}
       </p>
-      <dl class="about">
-        {factsOf(props).map(
-          ([term, value]) =>
-            value && (
-              <Fragment key={term}>
-                <dt>{term}</dt>
-                <dd>{value}</dd>
-              </Fragment>
-            ),
-        )}
-      </dl>
+      {facts.length > 0 && (
+        <dl class="about">
+          {facts.map(
+            ([term, value]) =>
+              value && (
+                <Fragment key={term}>
+                  <dt>{term}</dt>
+                  <dd>{value}</dd>
+                </Fragment>
+              ),
+          )}
+        </dl>
+      )}
       {earlier.length > 0 && <b>{fill(t.pastTasks, { n: earlier.length })}</b>}
       {earlier.map((each) => (
         <p key={each.id} class="earlier">

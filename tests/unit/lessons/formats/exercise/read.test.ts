@@ -106,6 +106,10 @@ describe('an exercise', () => {
     ]);
   });
 
+  it.each([true, false, undefined])('keeps a diagnosis of %s', (diagnosis) =>
+    expect(read({ steps: [{ ...scaling.steps[0], diagnosis }] }).lesson.steps[0]!.diagnosis).toBe(diagnosis),
+  );
+
   it('can switch off all help', () => {
     const [six] = scaling.steps;
     expect(read({ steps: [{ ...six, unaided: true }] }).lesson.steps[0]!.unaided).toBe(true);
