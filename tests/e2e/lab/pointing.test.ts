@@ -112,6 +112,26 @@ test(
   },
 );
 
+test("a bare ID leads nowhere until the step's question is answered", async ({ page }) => {
+  await page.goto('/en/stacks/#edit');
+  const manager = new HostTerminal(page, 'swarm-manager');
+  await manager.enter();
+  await manager.run("sed -i 's/replicas: 2/replicas: 4/' shop.yml; docker stack deploy -c shop.yml shop");
+  await expect(page.locator('.step[data-now] .goal.met')).toBeAttached(labTime);
+  await manager.run("clear; docker service ps --format '{{.Name}}\\n{{.ID}}' shop_web | head -2");
+  const marked = manager.screen.locator('[data-pointed]').filter({ hasText: /^shop_web\.1/ });
+  const pointAtId = async (): Promise<void> => {
+    await page.mouse.move(...(await startOf(rowsWith(page, /^shop_web\.1/))));
+    await expect(marked).toHaveCount(1);
+    await page.mouse.move(...(await startOf(rowsWith(page, /^[a-z\d]{12}\s*$/))));
+  };
+  await pointAtId();
+  await expect(marked).toHaveCount(0);
+  await page.locator('.step[data-now] .explain [data-right] label').click();
+  await pointAtId();
+  await expect(manager.screen.locator('[data-pointed]').filter({ hasText: /^[a-z\d]{12}/ })).toHaveCount(1);
+});
+
 test.describe('on a phone', () => {
   test.use(phone);
   test(

@@ -1,6 +1,5 @@
 import { useEffect, useReducer } from 'preact/hooks';
-import type { Step } from '../../../lessons/model/schema.ts';
-import { isUnsettled } from '../../lesson/goal/prediction-state.ts';
+import { hasOpenQuestion } from '../../lesson/goal/open-questions.ts';
 import type { LabPage } from '../lab-page.ts';
 import type { Picture } from '../map/model/picture.ts';
 
@@ -13,22 +12,12 @@ export function useStepCaption(page: LabPage, picture: Picture | undefined): str
   useAnswers(step?.captions !== undefined);
   if (!picture || !step?.captions) return undefined;
   const current = page.lesson!.resultsOf(step.id)?.caption;
-  if (!current || hasOpenQuestion(page, step)) return undefined;
+  if (!current || hasOpenQuestion(page)) return undefined;
   // A request changes nothing in the cluster, but the picture is then about it.
   const { at = 0 } = command.value ?? {};
   const isAboutRequest = picture.question?.question.about === 'request' || (picture.event?.at ?? -1) >= at;
   if (at > current.since && isAboutRequest) return undefined;
   return step.captions.find(({ id }) => id === current.id)?.text[page.locale];
-}
-
-function hasOpenQuestion(page: LabPage, { id, predictions = {} }: Step): boolean {
-  // A question in <Afterwards> counts while it's still hidden, or the caption would answer it in advance.
-  const unanswered = `.step[data-step="${CSS.escape(id)}"] .explain > .box:not(:has(:checked, [open]))`;
-  return (
-    page.diagrams.awaitsAnswer.value ||
-    Object.keys(predictions).some((each) => isUnsettled(page, id, each)) ||
-    document.querySelector(unanswered) !== null
-  );
 }
 
 /** Draws again after an answer to an `<Explain>`, which only its controls know of. */

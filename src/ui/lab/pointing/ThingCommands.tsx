@@ -1,4 +1,5 @@
 import type { JSX } from 'preact';
+import { isAskedFor } from '../../lesson/goal/open-questions.ts';
 import { fill } from '../../words/index.ts';
 import { pointingWords } from '../../words/sections/pointing.ts';
 import { useLab } from '../context.tsx';
@@ -6,7 +7,7 @@ import type { LabPage } from '../lab-page.ts';
 import type { Thing } from '../map/model/things.ts';
 import { typeOn } from '../terminal/enter.ts';
 import { offersFor, type Offer } from './offers.ts';
-import { expectsRecall, isAskedFor, withholdsDetails } from './withheld.ts';
+import { expectsRecall, withholdsDetails } from './withheld.ts';
 
 function type({ layout, commands, announcer, locale }: LabPage, { host, line }: Offer): void {
   layout.showTranscript.value = false;

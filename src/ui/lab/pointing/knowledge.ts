@@ -1,3 +1,4 @@
+import { hasOpenQuestion } from '../../lesson/goal/open-questions.ts';
 import type { LabPage } from '../lab-page.ts';
 import { Directory } from './directory.ts';
 import type { Knowledge } from './mentions.ts';
@@ -11,6 +12,6 @@ export function knowledgeOf(page: LabPage): () => Knowledge | undefined {
     if (!view || !page.lab.isReady) return undefined;
     const isCurrent = (['swarm', 'hosts', 'containers'] as const).every((part) => directory?.view[part] === view[part]);
     if (!directory || !isCurrent) directory = new Directory(view, history.tasks);
-    return { directory, isDiscreet: withholdsDetails(page) || page.diagrams.awaitsAnswer.value };
+    return { directory, isDiscreet: withholdsDetails(page) || hasOpenQuestion(page) };
   };
 }

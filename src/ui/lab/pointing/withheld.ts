@@ -1,4 +1,3 @@
-import { leadingDocker } from '../../../shell/invocations.ts';
 import { reasonToWithhold } from '../diagrams/withheld.ts';
 import type { LabPage } from '../lab-page.ts';
 
@@ -13,12 +12,4 @@ export function expectsRecall({ lesson: runner }: LabPage): boolean {
   return lesson.steps.some(
     ({ id, own, unaided }) => (id === shownStep || id === labStep) && (own ?? unaided) && !progress.isSolved(id),
   );
-}
-
-/** Whether the text asks for a command of a line's kind from memory, and the learner has neither typed nor revealed it. */
-export function isAskedFor(line: string): boolean {
-  const boxes = document.querySelectorAll<HTMLElement>(
-    ':is(.step[data-now], .look-back[open]) [data-usage]:not([open]):has(.recalled[hidden])',
-  );
-  return [...boxes].some(({ dataset }) => leadingDocker(dataset['usage']!)?.name === leadingDocker(line)?.name);
 }

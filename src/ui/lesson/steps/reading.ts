@@ -25,9 +25,12 @@ export function showSection(step: string): void {
 /** Whether the shown step is followed by the ending of its lesson or challenge. */
 export const isAtEnding = (): boolean => document.querySelector('.ending[data-now]') !== null;
 
+/** Selects the box of an `<Explain>` until the learner picks an option, or asks to be told. */
+export const unansweredExplain = '.explain > .box:not(:has(:checked, [open]))';
+
 /** The question that follows the shown step's goal, until it's answered. */
 export const openQuestion = (): HTMLElement | null =>
-  document.querySelector('.step[data-now] .afterwards .explain > .box:not(:has(:checked, [open]))');
+  document.querySelector(`.step[data-now] .afterwards ${unansweredExplain}`);
 
 /** The Run buttons of the commands that lead to the step's goal. */
 export const commandButtons = (): HTMLElement[] => [
