@@ -1,6 +1,7 @@
 import { expect } from '@playwright/test';
+import { common as en } from '../../../src/ui/words/en/index.ts';
 import { labTime, test } from '../fixtures.ts';
-import { HostTerminal } from '../host-terminal.ts';
+import { HostTerminal, openLesson } from '../host-terminal.ts';
 
 test("a step's caption waits for its open question, and ends with the next change", async ({ page }) => {
   await page.goto('/en/stacks/#edit');
@@ -23,4 +24,18 @@ test("a step's caption waits for its open question, and ends with the next chang
   await expect(sentence).not.toContainText(caption);
   await page.getByRole('button', { name: /^Undo/ }).first().click();
   await expect(sentence).toContainText(caption, labTime);
+});
+
+test("a caption doesn't wait for the diagram's event, whose steps can be watched again", async ({ page }) => {
+  const terminal = await openLesson(page, 'en', '#scale-up');
+  await terminal.enter();
+  // No event gets past its first step.
+  await page.evaluate(() => {
+    Object.defineProperty(document.labPage!.diagrams.playback, 'stepTime', { get: () => 1e9, set() {} });
+  });
+  await terminal.run('docker service scale -d myweb=4');
+  const sentence = page.locator('.diagram .diagram-caption > .sentence');
+  await expect(sentence).toContainText('You asked for four replicas', labTime);
+  await page.getByRole('button', { name: en.diagrams.again }).click();
+  await expect(sentence.locator('.pin')).toHaveText('1');
 });

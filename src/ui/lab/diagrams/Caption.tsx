@@ -19,13 +19,16 @@ interface Props {
   children?: ComponentChildren;
 }
 
-/** The sentence below a picture, and the one Why? button. While an event plays, the sentence is that of its step. */
+/**
+ * The sentence below a picture, and the one Why? button. While an event plays, the sentence is that of its step, but a
+ * lesson's caption only gives way to an event that the learner has asked for.
+ */
 export function Caption({ shown, subject, time, lead, children }: Props): JSX.Element {
   const { playback, t } = useStage();
-  const { picture, step } = shown;
+  const { picture, step, isCaptioned } = shown;
   const w = t.diagrams;
   const event = picture?.event;
-  const isPlaying = event !== undefined && step !== undefined;
+  const isPlaying = event !== undefined && step !== undefined && (!isCaptioned || playback.isRepeating);
   const isListed = event !== undefined && prefersStill();
   return (
     <>

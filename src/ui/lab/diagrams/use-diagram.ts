@@ -99,6 +99,7 @@ export function useDiagram(element: RefObject<HTMLElement>, present: View | unde
       step,
       withheld,
       isPast: still !== undefined,
+      isCaptioned: caption !== undefined,
     }
   );
 }

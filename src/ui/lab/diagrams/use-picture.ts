@@ -20,6 +20,8 @@ export interface ShownDiagram {
   /** Why it's drawn without its details. */
   readonly withheld: 'cause' | 'prediction' | undefined;
   readonly isPast: boolean;
+  /** Whether the picture's sentence is a caption of the lesson's step. */
+  readonly isCaptioned?: boolean;
 }
 
 interface Options {
