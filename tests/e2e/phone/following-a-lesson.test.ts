@@ -36,14 +36,14 @@ test('the suggestions stay on a command that has failed, unless it is meant to',
   await tab(page, 'lab').tap();
   const terminal = new HostTerminal(page, 'swarm-manager');
   await terminal.expectPrompt();
-  const first = page.getByRole('group', { name: en.suggestions }).getByRole('button').first();
+  const first = page.getByRole('group', { name: en.suggestions }).getByRole('button', { name: /second -p 80:80/ });
   await send(page, 'docker service create -d --nmae second -p 80:80 nginx');
   await expect.poll(() => terminal.text()).toContain('unknown flag');
   await terminal.expectPrompt();
   await expect(first).toBeInViewport({ ratio: 0.9 });
   await first.tap();
   await expect.poll(() => terminal.text()).toContain('already in use');
-  await expect(first).not.toBeInViewport({ ratio: 0.9 });
+  await expect(first).toHaveCount(0);
 });
 
 test('the terminal suggests the commands of the text, and those that are asked for only once opened', async ({

@@ -6,12 +6,12 @@ import { commandsInStep } from '../../lesson/goal/unrun-command.ts';
 import type { Messages } from '../../words/index.ts';
 import { useLab } from '../context.tsx';
 import type { LabPage } from '../lab-page.ts';
-import { nextSuggestion, type Suggestion } from './next-suggestion.ts';
+import { nextSuggestion, spentSuggestions, type Suggestion } from './next-suggestion.ts';
 
 /**
  * On a phone, the commands that the step's text shows, above the input field; `command-buttons.ts` listens to their
  * buttons. Commands that the learner has to recall appear once they are revealed in the text. The row scrolls to the
- * command that comes next, and stays there if that fails by mistake.
+ * command that comes next, and stays there if that fails by mistake. A command that has made its change is left out.
  */
 export function Suggestions({ t }: { t: Messages }): JSX.Element | null {
   const page = useLab();
@@ -20,11 +20,15 @@ export function Suggestions({ t }: { t: Messages }): JSX.Element | null {
   const isShown = lesson !== undefined && layout.phoneView.value !== 'text';
   const buttons = isShown ? commandButtonsOf(lesson.shownStep) : [];
   const shown = buttons.map((button) => suggestionOf(button, page));
-  const next = isShown ? nextSuggestion(shown, commandsInStep(timeline.moments())) : undefined;
+  const entered = isShown ? commandsInStep(timeline.moments()) : [];
+  const next = isShown ? nextSuggestion(shown, entered) : undefined;
+  const spent = spentSuggestions(shown, lesson?.labStep === lesson?.shownStep ? entered : []);
+  const offered = [...buttons.keys()].filter((i) => !spent.has(i));
+  const position = next === undefined ? -1 : offered.findIndex((i) => i >= next);
   useEffect(() => {
-    const [first, target] = [0, next ?? -1].map((i) => row.current?.children[i]?.getBoundingClientRect().left);
+    const [first, target] = [0, position].map((i) => row.current?.children[i]?.getBoundingClientRect().left);
     if (first !== undefined && target !== undefined) row.current!.scrollTo({ left: target - first });
-  }, [next, lesson?.shownStep, layout.phoneView.value]);
+  }, [next, position, lesson?.shownStep, layout.phoneView.value]);
   if (!isShown) return null;
   const join = buttons.some(({ dataset }) => dataset['host'] === terminals.active) ? undefined : printedJoin(page);
   // It takes the place of the others, which are all for other hosts.
@@ -43,13 +47,14 @@ export function Suggestions({ t }: { t: Messages }): JSX.Element | null {
     );
   return (
     <div class="suggest only-s" role="group" aria-label={t.suggestions} ref={row}>
-      {buttons.map((button) => {
+      {offered.map((i) => {
+        const button = buttons[i]!;
         const { run, host } = button.dataset;
         const block = button.closest('.cmd:not(.of-file)');
         const place = block?.querySelector('.at')?.textContent;
         const label = block?.querySelector('code')?.textContent ?? button.title;
         return (
-          <button type="button" class="btn s" key={`${host} ${run}`} data-run={run} data-host={host}>
+          <button type="button" class="btn s" key={`${i} ${host} ${run}`} data-run={run} data-host={host}>
             <span>
               {place && <b>{`${place}# `}</b>}
               {label.split(/(\s+)/).map(unbroken)}

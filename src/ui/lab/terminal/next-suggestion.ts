@@ -1,7 +1,8 @@
 import { restartsHost, runsUntilStopped } from '../../../blocks/commands.ts';
 import type { Moment } from '../../../client/moments.ts';
+import { effectOf } from '../../../shell/command-effect.ts';
 import { onOneLine } from '../../../shell/command-kind.ts';
-import { runsSame } from '../../../shell/same-command.ts';
+import { isSwarmWide, runsSame } from '../../../shell/same-command.ts';
 import { statementsIn } from '../../../shell/simple-commands.ts';
 import { unrunCommand } from '../../lesson/goal/unrun-command.ts';
 
@@ -15,15 +16,34 @@ export interface Suggestion {
 /** The exit status after Ctrl-C. */
 const interrupted = 130;
 
+type Entered = Pick<Moment, 'text' | 'host' | 'exit'>;
+
+/** The index of the suggestion that comes next, as in `unrunCommand`. */
+export const nextSuggestion = (shown: readonly Suggestion[], entered: readonly Entered[]): number | undefined =>
+  unrunCommand(
+    shown.map(({ line }) => line),
+    linesRun(shown, entered).map(({ line }) => line),
+  );
+
+/** The indexes of the suggestions that have made their change. One that only looks is worth running again. */
+export function spentSuggestions(shown: readonly Suggestion[], entered: readonly Entered[]): Set<number> {
+  const spent = new Set<number>();
+  for (const ran of linesRun(shown, entered)) {
+    const index = shown.findIndex(
+      ({ line, host }, i) =>
+        !spent.has(i) && onOneLine(line) === onOneLine(ran.line) && (host === ran.host || isSwarmWide(line)),
+    );
+    if (index >= 0 && effectOf(ran.line) === 'changed') spent.add(index);
+  }
+  return spent;
+}
+
 /**
- * The index of the suggestion that comes next, as in `unrunCommand`, but a command only counts if it means the same
- * as a suggestion, and went as the lesson intends. An intended failure needs the exact command on the right host. It
- * counts only once, because a step often has the same command again after the repair.
+ * The suggested lines that have run, and where. A command only counts if it means the same as a suggestion, and went as
+ * the lesson intends. An intended failure needs the exact command on the right host. It counts only once, because a step
+ * often has the same command again after the repair.
  */
-export function nextSuggestion(
-  shown: readonly Suggestion[],
-  entered: readonly Pick<Moment, 'text' | 'host' | 'exit'>[],
-): number | undefined {
+function linesRun(shown: readonly Suggestion[], entered: readonly Entered[]): Omit<Suggestion, 'fails'>[] {
   const failuresLeft = new Set(
     shown.filter(({ fails }) => fails).map(({ host, line }) => `${host} ${onOneLine(line)}`),
   );
@@ -32,10 +52,7 @@ export function nextSuggestion(
     return exit === 0 || exit === interrupted || failuresLeft.delete(`${host} ${onOneLine(text)}`);
   });
   const lines = shown.map(({ line }) => line);
-  return unrunCommand(
-    lines,
-    done.flatMap(({ text }) => linesMeant(text, lines)),
-  );
+  return done.flatMap(({ text, host }) => linesMeant(text, lines).map((line) => ({ line, host })));
 }
 
 /** The shown lines that a typed one stands for. It may have more flags, unless another line has those too. */

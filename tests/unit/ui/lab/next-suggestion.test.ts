@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { nextSuggestion } from '../../../../src/ui/lab/terminal/next-suggestion.ts';
+import { nextSuggestion, spentSuggestions } from '../../../../src/ui/lab/terminal/next-suggestion.ts';
 
 const [list, deploy, logs] = ['docker node ls', 'docker stack deploy -c shop.yml shop', 'docker service logs -f web'];
 const shown = [list, deploy, deploy, logs, 'curl localhost'].map((line) => ({
@@ -44,4 +44,23 @@ test.each([
 ])('a command counts only if it means the same as a suggestion: %s', (_, lines, typed, index) => {
   const suggestions = lines.map((line) => ({ line, host: 'manager', fails: false }));
   expect(nextSuggestion(suggestions, [ran(typed, 0)])).toBe(index);
+});
+
+const [join, scale] = ['docker swarm join --token T 10.0.0.1', 'docker service scale web=3'];
+const offered = [
+  [scale, 'manager'],
+  [list, 'manager'],
+  [scale, 'manager'],
+  [join, 'worker1'],
+  [join, 'worker2'],
+].map(([line, host]) => ({ line: line!, host, fails: false }));
+
+test.each([
+  ['a change that has been made', [ran(scale, 0)], [0]],
+  ['as often as it has been made', [ran(scale, 0), ran(scale, 0, 'manager2')], [0, 2]],
+  ['only on the host where it has been made', [ran(join, 0, 'worker2')], [4]],
+  ['not one that has failed', [ran(scale, 1)], []],
+  ['nor a command that looks, which is worth repeating', [ran(list, 0)], []],
+])('no longer suggested: %s', (_, entered, indexes) => {
+  expect([...spentSuggestions(offered, entered)]).toEqual(indexes);
 });
