@@ -77,6 +77,8 @@ export const mistakes = {
     notAnOption: 'must be one of the options: {names}',
     duplicate: '{name} is already the ID of an earlier step',
     unused: "isn't used. Add {example} to the step's checks",
+    unnamed: "isn't named by any check",
+    listedOptions: 'must give each option an ID, which "answer" can name: {example}',
     badId: '{name} may only have lowercase letters, digits and hyphens',
     noSolution: 'is missing. A step with checks needs one, because readers can ask for it and {command} runs it',
     badRoute: 'must begin with /, or be * for all other paths',
@@ -115,6 +117,7 @@ export const mistakes = {
     unusedOption: '"{key}" only works together with {names}',
     rivalOptions: 'use {names}, but only one of them',
     noText: 'add {name} to the step\'s "{key}"',
+    textById: 'a check only names its text, as in {reference}. The text itself goes beside "checks": {example}',
     or: '{first} or {second}',
   },
   actions: {

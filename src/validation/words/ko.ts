@@ -73,6 +73,8 @@ export const mistakes: typeof en.mistakes = {
     notAnOption: '선택지 중 하나여야 해요: {names}',
     duplicate: '{name|은/는} 앞 단계에서 이미 쓴 ID예요',
     unused: '쓰이는 곳이 없어요. 이 단계의 checks에 다음을 추가하세요: {example}',
+    unnamed: '이 ID를 쓰는 조건이 없어요',
+    listedOptions: '"answer"에서 가리킬 수 있게 선택지마다 ID를 붙이세요: {example}',
     badId: '{name}에는 영문 소문자와 숫자, 하이픈(-)만 쓸 수 있어요',
     noSolution: '풀이가 없어요. 독자가 풀이를 열어 볼 수 있고, {command} 명령도 풀이를 실행해 보거든요',
     badRoute: '/로 시작하거나, 나머지 모두를 뜻하는 *여야 해요',
@@ -108,6 +110,7 @@ export const mistakes: typeof en.mistakes = {
     unusedOption: '"{key}" 필드는 다음 필드 중 하나와 함께 써야 해요: {names}',
     rivalOptions: '{names} 중 하나만 쓰세요',
     noText: '이 단계의 "{key}"에 {name} 항목을 추가하세요',
+    textById: '조건에는 {reference}처럼 ID만 적고, 내용은 "checks" 옆에 따로 적으세요: {example}',
     or: '{first}, {second}',
   },
   actions: {

@@ -22,6 +22,7 @@ import { readGoalEntry, type CheckTexts, type GoalEntry } from '../../notation/c
 import { clusterFields } from '../../notation/hosts.ts';
 import type { Source } from '../../notation/source.ts';
 import type { ActionData } from '../data.ts';
+import { explainsLack, inlineText, unusedTexts } from './misplaced-texts.ts';
 import { checkTextsOf, goalTextFields, readerText } from './texts.ts';
 
 /* The shape of a JSON exercise. Its hosts, actions and checks are read like a lesson's. */
@@ -57,32 +58,27 @@ const action = (hosts: Hosts): Schema<ActionData> =>
   });
 
 /** One entry for each line that it adds to the goal. */
-const check = (hosts: Hosts, texts: CheckTexts, captions: unknown): Schema<GoalEntry[]> =>
-  readBy((source, value) => {
+function check(hosts: Hosts, given: Plain): Schema<GoalEntry[]> {
+  const [texts, { captions }] = [checkTextsOf(given), given];
+  return readBy((source, value) => {
+    const inline = inlineText(value);
+    if (inline) return source.report(inline.path, inline) ?? [];
     const reportMissing = (path: Path, kind: keyof CheckTexts, id: string): void => {
       // A check may have its ID only for a caption's sake.
       if (kind === 'words' && isPlain(captions) && Object.hasOwn(captions, id)) return;
-      source.report(path, phrase('checks.noText', { key: kind === 'words' ? kind : 'questions', name: quoted(id) }));
+      const key = kind === 'words' ? kind : 'questions';
+      if (!explainsLack(given, key, id, limits.checks))
+        source.report(path, phrase('checks.noText', { key, name: quoted(id) }));
     };
     return readGoalEntry({ source, hosts, texts, reportMissing }, [], value);
   });
+}
 
 /** A rule about several fields, which is checked even if others have mistakes. It sees invalid values as they're written. */
 const rule = <T>(apply: (payload: z.core.ParsePayload<T>) => void): z.core.$ZodCheck<T> =>
   z.superRefine<T>((_, payload) => apply(payload), { when: ({ value }) => isPlain(value) });
 
 const entriesOf = <T>(value: readonly T[]): readonly T[] => (Array.isArray(value) ? (value as T[]) : []);
-
-/** A question that no check names would never be asked. */
-function unusedTexts(step: Plain): Mistake[] {
-  const checks = entriesOf(step['checks'] as unknown[]).filter(isPlain);
-  return Object.entries({ words: 'id', questions: 'question' }).flatMap(([field, key]) =>
-    Object.keys(isPlain(step[field]) ? step[field] : {})
-      .slice(0, limits.checks + 1)
-      .filter((id) => !checks.some((each) => String(each[key]) === id))
-      .map((id) => ({ ...phrase('others.unused', { example: `"${key}": ${quoted(id)}` }), path: [field, id] })),
-  );
-}
 
 function step(hosts: Hosts, given: Plain) {
   const badId = (id: string) => !/^[a-z\d]+(?:-[a-z\d]+)*$/.test(id) && phrase('others.badId', { name: quoted(id) });
@@ -93,8 +89,8 @@ function step(hosts: Hosts, given: Plain) {
     text: z.optional(readerText),
     goal: z.optional(readerText),
     setup: actions,
-    checks: optionalList(check(hosts, checkTextsOf(given), given['captions']), limits.checks),
-    ...goalTextFields,
+    checks: optionalList(check(hosts, given), limits.checks),
+    ...goalTextFields(given),
     hint: z.optional(readerText),
     unaided: z.optional(z.boolean()),
     diagnosis: z.optional(z.boolean()),
@@ -106,7 +102,7 @@ function step(hosts: Hosts, given: Plain) {
   });
   const checked = fields.check(
     rule<z.output<typeof fields>>((payload) => {
-      report(payload, ...unusedTexts(given));
+      report(payload, ...unusedTexts(given, limits.checks));
       const { checks, solution } = payload.value;
       if (payload.issues.some(({ path }) => path?.length === 1 && ['checks', 'solution'].includes(path[0] as string)))
         return;

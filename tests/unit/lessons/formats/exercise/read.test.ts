@@ -330,3 +330,27 @@ describe('advice', () => {
     ]);
   });
 });
+
+describe('a text in the wrong place gets one message, which shows the right one', () => {
+  const two = { service: 'shop', running: 2 };
+  const who = { question: 'Who?', options: { a: 'A', b: 'B' }, answer: 'a', reason: 'So.' };
+  const [named, asked] = [[{ ...two, id: 'two' }], [{ question: 'who' }]];
+  it.each([
+    [{ checks: [{ ...two, words: 'Two' }] }, /checks\[0\]\.words: .*"id": "ID".*"words": \{ "ID": "…" \}/],
+    [{ checks: [{ ...two, id: 'two', text: 'Two' }] }, /checks\[0\]\.text: .*"words": \{ "two": "…" \}/],
+    [{ checks: [two], words: ['Two'] }, /words: .*"words": \{ "ID": "…" \}/],
+    [{ checks: named, words: 'Two' }, /words: .*"words": \{ "two": "…" \}/],
+    [{ checks: named, words: { en: 'Two', ko: '둘' } }, /words: .*"words": \{ "two": "…" \}/],
+    [{ checks: named, words: { tow: 'Two' } }, /words\.tow: .*Did you mean "two"\?/],
+    [{ checks: [who] }, /checks\[0\]: .*"question": "ID".*"questions": \{ "ID": \{ "question"/],
+    [{ checks: [{ question: who }] }, /checks\[0\]: .*"questions": \{ "ID": \{ "question"/],
+    [{ checks: asked, questions: [who] }, /questions: .*"questions": \{ "who": \{ "question"/],
+    [{ checks: asked, questions: who }, /questions: .*"questions": \{ "who": \{ "question"/],
+    [{ checks: asked, questions: { woh: who } }, /questions\.woh: .*Did you mean "who"\?/],
+    [{ checks: asked, questions: { who: { ...who, options: ['A', 'B'] } } }, /options: .*\{ "a": "…", "b": "…" \}/],
+  ])('%j', (step, message) =>
+    expect(mistakes({ steps: [{ title: 'A', solution: ['true'], ...step }] })).toEqual([
+      expect.stringMatching(message),
+    ]),
+  );
+});
