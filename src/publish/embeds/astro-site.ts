@@ -1,10 +1,11 @@
+import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { AstroConfig } from 'astro';
 import { Mistakes } from '../../course/mistakes.ts';
-import { embedFiles, type OwnFiles, type Selection } from './embed-files.ts';
-import { findOnSite, pathOf } from './exercise-src.ts';
+import { embedFiles, lessonOf, type OwnFiles, type Selection } from './embed-files.ts';
+import { findOnSite, isElsewhere, pathOf } from './exercise-src.ts';
 import { labFilesIn, misplaced } from './lab-files.ts';
 import { cacheIn, checkCourseFolder, checkLabsFolder, OwnLessons, type Findings } from './own-lessons.ts';
 import { atSource, labsOn, pageName } from './page-labs.ts';
@@ -96,6 +97,20 @@ export class AstroSite {
     for (const mistake of all.flatMap((each) => each.mistakes)) mistakes.add(mistake);
     for (const warning of all.flatMap((each) => each.warnings)) warnings.add(warning);
     return { mistakes: mistakes.all, warnings: warnings.all };
+  }
+
+  /** For the preview: a hash of what each lab on a page is made of, by its `lesson` or else its `src`. */
+  async versionsOn({ name, address, html }: BuiltPage): Promise<Record<string, string>> {
+    const { files } = await this.copy();
+    const versions = labsOn(name, html).flatMap(({ attributes: { lesson, src } }) => {
+      const hash = createHash('sha256');
+      const found = !lesson && src && !isElsewhere(src) ? this.#find(src, address, undefined) : undefined;
+      if (found && 'path' in found) hash.update(readFileSync(found.path));
+      if (lesson) for (const [file, content] of files) if (lessonOf(file) === lesson) hash.update(content);
+      const key = lesson || src;
+      return key ? [[key, hash.digest('hex')] as const] : [];
+    });
+    return Object.fromEntries(versions);
   }
 
   /** The base as it's spelled on disk. */

@@ -1,18 +1,17 @@
 import { readFileSync } from 'node:fs';
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { basename, extname, join, relative, resolve, sep } from 'node:path';
+import { extname, join, relative, resolve, sep } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import type { AstroIntegration, HookParameters } from 'astro';
 import { lookup } from 'mrmime';
 import { filesIn } from '../../course/files/files-in.ts';
-import { readLabName } from '../../course/files/names.ts';
 import { warningLine, type Mistake } from '../../course/mistakes.ts';
 import { writeFiles } from '../write-site.ts';
 import { AstroSite, type SiteOptions } from './astro-site.ts';
 import { embedFolder } from './embed-files.ts';
 import { mayHaveLabs } from './page-labs.ts';
-import { checkScript, pageScript, pathPattern, type RunButtons } from './page-script.ts';
+import { checkScript, pageScript, pathPattern, savedEvent, type RunButtons } from './page-script.ts';
 
 /* What other sites import as `swarmbox/astro`. */
 
@@ -51,26 +50,28 @@ function failIfAny(mistakes: readonly Mistake[]): void {
   throw Object.assign(new Error(message), { stack: '' });
 }
 
-/** Serves the labs' files, checks the pages that are opened, and reloads them when a lab changes. */
+/** Serves the labs' files, checks the pages that are opened, and has them look again when a file is saved. */
 function preview(site: AstroSite, { server, logger }: HookParameters<'astro:server:setup'>): void {
   const { base, labs, course } = site;
   server.watcher.add([labs, ...(course === undefined ? [] : [course])]);
   server.watcher.on('all', (_, changed) => {
     const path = resolve(changed);
     const isInCourse = course !== undefined && path.startsWith(course + sep);
-    if (/\.(?:md|svg|png|jpe?g|gif|webp)$/i.test(path) || isInCourse) site.refresh();
+    const mayBeLab = /\.(?:md|svg|png|jpe?g|gif|webp)$/i.test(path) || isInCourse;
+    if (mayBeLab) site.refresh();
     const mayBeExercise = path.endsWith('.json') && path.startsWith(resolve(server.config.publicDir) + sep);
-    if (readLabName(basename(path)) || isInCourse || mayBeExercise) server.ws.send({ type: 'full-reload' });
+    if (mayBeLab || mayBeExercise) server.ws.send({ type: 'custom', event: savedEvent });
   });
   const answer = async (request: IncomingMessage, response: ServerResponse, url: URL): Promise<void> => {
     response.setHeader('cache-control', 'no-store');
     if (url.pathname === base + checkRoute) {
       const address = url.searchParams.get('page') ?? base;
-      const name = address.replace(/\/?$/, '/index.html');
-      const { mistakes, warnings } = await site.check([{ name, address, html: await text(request) }]);
+      const page = { name: address.replace(/\/?$/, '/index.html'), address, html: await text(request) };
+      const versions = await site.versionsOn(page);
+      const { mistakes, warnings } = await site.check([page]);
       const lines = { mistakes: mistakes.map(lineOf), warnings: warnings.map(warningLine) };
       for (const line of [...lines.mistakes, ...lines.warnings]) logger.warn(line);
-      return void response.end(JSON.stringify(lines));
+      return void response.end(JSON.stringify({ ...lines, versions }));
     }
     const file = url.pathname.slice((base + folder).length).replace(/\/$/, '/index.html');
     const read = (await site.copy()).served.get(file);
@@ -103,7 +104,7 @@ export default function swarmbox(options: SwarmboxOptions = {}): AstroIntegratio
           'head-inline',
           pageScript(site.base, `${folder}embed.js`, runButtons === true ? {} : runButtons || undefined),
         );
-        if (command === 'dev') injectScript('head-inline', checkScript(site.base + checkRoute));
+        if (command === 'dev') injectScript('page', checkScript(site.base + checkRoute));
       },
       'astro:server:setup': (parameters) => preview(site, parameters),
       'astro:build:done': async ({ dir, logger }) => {

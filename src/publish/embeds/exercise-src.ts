@@ -1,6 +1,8 @@
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
-import type { LabContext } from './page-mistakes.ts';
+
+/** The file that a `src` leads to, or why it leads to none. */
+export type Found = { path: string } | { problem: string };
 
 const isFile = (path: string): boolean => {
   try {
@@ -9,6 +11,9 @@ const isFile = (path: string): boolean => {
     return false;
   }
 };
+
+/** Whether a link names a site of its own. */
+export const isElsewhere = (link: string): boolean => /^(?:[a-z]+:|\/\/)/i.test(link);
 
 /** The path that a link leads to, as it's spelled on disk. */
 export function pathOf(link: string, page: string): string {
@@ -22,12 +27,7 @@ export function pathOf(link: string, page: string): string {
  * @param base the site's path, with a slash at both ends
  * @param folders those whose files are served at the base
  */
-export function findOnSite(
-  src: string,
-  path: string,
-  base: string,
-  folders: readonly string[],
-): NonNullable<ReturnType<LabContext['find']>> {
+export function findOnSite(src: string, path: string, base: string, folders: readonly string[]): Found {
   const fileAt = (name: string): string | undefined => folders.map((folder) => join(folder, name)).find(isFile);
   const found = path.startsWith(base) ? fileAt(path.slice(base.length)) : undefined;
   if (found !== undefined) return { path: found };

@@ -14,6 +14,7 @@ import { nearest } from '../../text/nearest.ts';
 import { decodeText, EncodingError } from '../../text/text-file.ts';
 import { incidentFolder } from '../../ui/embedded/frame-page.ts';
 import { textLimit } from '../../ui/embedded/messages.ts';
+import { isElsewhere, type Found } from './exercise-src.ts';
 import type { Findings } from './own-lessons.ts';
 import type { PageLab } from './page-labs.ts';
 
@@ -38,7 +39,7 @@ export interface LabContext {
   /** Whether a lesson has no files because of its own mistakes, which are reported at their place. */
   readonly isBroken: (lesson: string) => boolean;
   /** The file that a `src` on this site leads to, or why it leads to none. Undefined if that can't be told. */
-  readonly find: (src: string) => { path: string } | { problem: string } | undefined;
+  readonly find: (src: string) => Found | undefined;
   readonly cache?: DiskCache<JsonProof> | undefined;
 }
 
@@ -104,7 +105,7 @@ async function exerciseOf(lab: PageLab, { find }: LabContext): Promise<Source | 
   if (json?.text) return { json: json.text, placeOf: (within) => ({ file, line: json.line + within - 1 }) };
   if (src) {
     if (/\.mdx?$/i.test(src)) return `src is only for JSON. ${nameInstead(src)}`;
-    const found = /^(?:[a-z]+:|\/\/)/i.test(src) ? undefined : find(src);
+    const found = isElsewhere(src) ? undefined : find(src);
     if (!found || 'problem' in found) return found?.problem;
     const text = decodeText(readFileSync(found.path));
     if (text === undefined) return `${src}: ${new EncodingError().message}`;

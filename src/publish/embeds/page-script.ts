@@ -44,17 +44,39 @@ for (const type of ['DOMContentLoaded', 'astro:page-load']) document.addEventLis
 });`;
 }
 
-/** For the preview: sends a page with labs to be checked, shows its mistakes, and repeats warnings in the console. */
+/** What the preview's server tells its pages when a file has changed that a lab may be made of. */
+export const savedEvent = 'swarmbox:saved';
+
+/**
+ * A module for the preview's pages. It sends a page with labs to be checked, shows its mistakes, and repeats warnings in
+ * the console. After a save it does so again, and restarts the labs that have changed.
+ */
 export const checkScript = (address: string): string => `{
   let checked;
-  for (const type of ['DOMContentLoaded', 'astro:page-load']) document.addEventListener(type, async () => {
-    if (checked === document.body || !document.querySelector('swarm-lab')) return;
-    checked = document.body;
+  let shown = {};
+  let queue = Promise.resolve();
+  const checkSoon = () => (queue = queue.then(check).catch((error) => console.warn('swarmbox: ' + error)));
+  const open = () => {
+    if (checked === document.body) return;
+    [checked, shown] = [document.body, {}];
+    checkSoon();
+  };
+  const check = async () => {
+    if (!document.querySelector('swarm-lab')) return;
+    const page = checked;
     const body = await (await fetch(location.href)).text();
     const answer = await fetch(${literal(`${address}?page=`)} + encodeURIComponent(location.pathname), { method: 'POST', body });
     if (!answer.ok) return console.warn('swarmbox: the labs could not be checked. See the terminal.');
-    const { mistakes, warnings } = await answer.json();
+    const { mistakes, warnings, versions } = await answer.json();
+    if (page !== checked) return;
+    for (const lab of document.querySelectorAll('swarm-lab')) {
+      const key = lab.getAttribute('lesson') || lab.getAttribute('src');
+      // An element loads its lab again when it's inserted.
+      if (Object.hasOwn(shown, key) && shown[key] !== versions[key]) lab.parentNode.insertBefore(lab, lab.nextSibling);
+    }
+    shown = versions;
     for (const line of [...mistakes, ...warnings]) console.warn('swarmbox: ' + line);
+    document.getElementById('swarmbox-mistakes')?.remove();
     if (mistakes.length === 0) return;
     const make = (tag, cssText, ...children) => {
       const element = document.createElement(tag);
@@ -69,5 +91,8 @@ export const checkScript = (address: string): string => `{
       ...mistakes.map((line) => make('p', 'margin: 8px 0 0; white-space: pre-wrap; overflow-wrap: anywhere', line)),
     );
     checked.append(Object.assign(notice, { id: 'swarmbox-mistakes', role: 'alert', open: true }));
-  });
+  };
+  open();
+  document.addEventListener('astro:page-load', open);
+  import.meta.hot?.on(${literal(savedEvent)}, checkSoon);
 }`;

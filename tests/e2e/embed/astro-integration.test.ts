@@ -26,6 +26,8 @@ export default {
   'src/pages/index.md': `<swarm-lab lesson="scale"></swarm-lab>\n\n${block}`,
   'labs/scale.lab.md': labFile,
   'src/pages/guide/first.md': block,
+  'src/pages/exercise.md': '<swarm-lab src="/my/docs/a.json"></swarm-lab>',
+  'public/a.json': '{ "title": "One" }',
 };
 const astro = resolve('node_modules/.bin/astro');
 const env = { ...process.env, ASTRO_TELEMETRY_DISABLED: '1', ASTRO_DISABLE_UPDATE_CHECK: 'true' };
@@ -60,7 +62,6 @@ test('the integration supplies labs and Run buttons in a build', async ({ page }
 test('mistakes in labs fail the build, with their files and lines', { tag: '@full' }, () => {
   writeFiles(cwd, [
     ['labs/scale.lab.md', labFile.replace('running', 'runing')],
-    ['public/a.json', '{}'],
     ['src/pages/more.md', '# More\n\n<swarm-lab src="/a.json"></swarm-lab>\n'],
   ]);
   const { status, stderr } = spawnSync(process.execPath, [astro, 'build'], { cwd, env, encoding: 'utf8' });
@@ -92,6 +93,20 @@ test('the integration supplies them in the preview, which follows edits', async 
     await expect(title).toHaveText('Scale it');
     await expect(page.locator('#swarmbox-mistakes')).toContainText('labs/scale.lab.md:18: ');
     await expect.poll(() => log).toContain('labs/scale.lab.md:18: ');
+
+    // A save only restarts the labs that it changes.
+    const [lab] = await EmbeddedLab.all(page);
+    await lab!.start();
+    await lab!.type('echo $((6*7))');
+    writeFiles(cwd, [['labs/other.lab.md', labFile.replace('running', 'runing')]]);
+    await expect(page.locator('#swarmbox-mistakes')).toContainText('labs/other.lab.md:19: ');
+    expect(lab!.frame.isDetached()).toBe(false);
+    await lab!.expectRow(/^42$/);
+
+    await page.goto(`${site}/exercise`);
+    await expect(title).toHaveText('One');
+    writeFiles(cwd, [['public/a.json', '{ "title": "Two" }']]);
+    await expect(title).toHaveText('Two');
   } finally {
     server.kill();
   }
