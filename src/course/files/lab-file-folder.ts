@@ -2,7 +2,7 @@ import { readdirSync, statSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { DiskFolder } from './disk-folder.ts';
 import type { Folder } from './folder.ts';
-import { isTextFile, languageOf, readLabName } from './names.ts';
+import { isTextFile, languageOf, misnamedTranslation, readLabName } from './names.ts';
 
 /**
  * Presents a lab file as a lesson's folder: `scale.lab.md` is its `en.md`, and `scale.ko.lab.md` its `ko.md`. Of the other
@@ -26,7 +26,7 @@ class LabFileFolder implements Folder {
       const isOwn =
         lab?.id === id && (lab.language !== readLabName(basename(path))!.language || file === basename(path));
       if (isOwn) this.#texts.set(`${lab.language}.md`, file);
-      else if (!lab && /^_?([^.]+)\..+\.md$/.exec(file)?.[1] === id) this.#strays.push(file);
+      else if (misnamedTranslation(file)?.id === id) this.#strays.push(file);
     }
   }
 

@@ -36,3 +36,27 @@ export function readLabName(name: string): { id: string; language: string } | un
   const [, id, language = ''] = /^(.+)\.([^.]+)$/.exec(base) ?? [];
   return id !== undefined && isTextFile(`${language}.md`) ? { id, language } : { id: base, language: 'en' };
 }
+
+/** Names that people use in place of a language's code. */
+const aliases = [
+  ['ko', /^(?:kr|kor|korean|한국어|한글)$/i],
+  ['en', /^(?:eng|english|영어)$/i],
+  ['ja', /^jp$/i],
+  ['zh', /^cn$/i],
+] as const;
+
+/** The code of the language that a part of a name stands for, if any. */
+export function languageNamed(part: string): string | undefined {
+  const code = part.replace('_', '-').replace(/^[^-]*/, (language) => language.toLowerCase());
+  return (
+    aliases.find(([, names]) => names.test(part.normalize()))?.[0] ?? (isTextFile(`${code}.md`) ? code : undefined)
+  );
+}
+
+/** The lab that a file seems to translate, and the name that it needs for that; undefined if it has that name already. */
+export function misnamedTranslation(name: string): { id: string; meant: string } | undefined {
+  const [, id, middle = ''] = /^_?([^.]+)\.(.+)\.md$/.exec(name) ?? [];
+  const language = middle.split('.').map(languageNamed).findLast(Boolean);
+  if (id === undefined || language === undefined || readLabName(name)?.id === id) return undefined;
+  return { id, meant: `${id}.${language}.lab.md` };
+}

@@ -1,5 +1,6 @@
 import type { Code, Nodes, Root } from 'mdast';
 import { allOf } from './html.ts';
+import { markedKind } from './lab-block-line.ts';
 
 /** A fenced block that holds a part of `lab.yaml`: `yaml lab` has its top-level fields, and `yaml step` a step's. */
 export interface LabBlock {
@@ -9,10 +10,8 @@ export interface LabBlock {
   readonly text: string;
 }
 
-export function labBlockKind(node: Nodes): LabBlock['kind'] | undefined {
-  const mark = node.type === 'code' && /^ya?ml$/i.test(node.lang ?? '') && node.meta?.trim();
-  return mark === 'lab' || mark === 'step' ? mark : undefined;
-}
+export const labBlockKind = (node: Nodes): LabBlock['kind'] | undefined =>
+  node.type === 'code' ? markedKind(`${node.lang} ${node.meta}`) : undefined;
 
 export const labBlocksIn = (root: Root): LabBlock[] =>
   allOf(root).flatMap((node) => {

@@ -1,8 +1,9 @@
 import { statSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { DiskFolder } from '../files/disk-folder.ts';
-import { hasFile, type Folder } from '../files/folder.ts';
+import { hasFile, nameOnDisk, type Folder } from '../files/folder.ts';
 import { folderAt, isLabFile } from '../files/lab-file-folder.ts';
+import { misnamedTranslation } from '../files/names.ts';
 import { identifier } from '../lab/fields.ts';
 import { CourseError } from '../mistakes.ts';
 import { readLessonFolder } from './lesson-folder.ts';
@@ -36,8 +37,11 @@ function requireUsableId(folder: Folder): void {
   const rule = reservedNames.includes(folder.name)
     ? `Swarmbox uses the name "${folder.name}" itself`
     : !identifier.safeParse(folder.name).success && 'use only lowercase letters, digits and hyphens before .lab.md';
-  const file = folder.pathOf(mainTextIn(folder));
-  if (rule) throw new CourseError([{ file, line: 1, message: `Rename this file: ${rule}.` }]);
+  if (!rule) return;
+  const text = mainTextIn(folder);
+  const { meant } = misnamedTranslation(nameOnDisk(folder, text)) ?? {};
+  const message = meant ? `To make this a translation, name it ${meant}.` : `Rename this file: ${rule}.`;
+  throw new CourseError([{ file: folder.pathOf(text), line: 1, message }]);
 }
 
 /** @throws CourseError */

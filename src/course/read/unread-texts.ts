@@ -1,25 +1,9 @@
 import { isClutter, nameOnDisk, type Folder } from '../files/folder.ts';
 import type { Mistake } from '../mistakes.ts';
-import { isTextFile, languageOf } from '../files/names.ts';
+import { languageNamed, languageOf } from '../files/names.ts';
 import { textFilesIn } from '../text/translations.ts';
 
 const markdown = /\.(?:mdx?|markdown)(?:\.txt)?$/i;
-
-/** Names that people use in place of a language's code. */
-const aliases = [
-  ['ko', /^(?:kr|kor|korean|한국어|한글)$/i],
-  ['en', /^(?:eng|english|영어)$/i],
-  ['ja', /^jp$/i],
-  ['zh', /^cn$/i],
-] as const;
-
-/** The code of the language that a part of a name stands for, if any. */
-export function languageNamed(part: string): string | undefined {
-  const code = part.replace('_', '-').replace(/^[^-]*/, (language) => language.toLowerCase());
-  return (
-    aliases.find(([, names]) => names.test(part.normalize()))?.[0] ?? (isTextFile(`${code}.md`) ? code : undefined)
-  );
-}
 
 /** What to do so that a Markdown file is read; undefined if it doesn't look like a lesson's text. */
 function fixFor(name: string, texts: readonly string[], folder: Folder): string | undefined {
@@ -38,10 +22,19 @@ function fixFor(name: string, texts: readonly string[], folder: Folder): string 
     : `rename it to ${nameOnDisk(folder, `${language}.${isMdx ? 'mdx' : 'md'}`)}, beside ${nameOnDisk(folder, texts[0]!)}`;
 }
 
+/** The warning for a text whose name is a language's code, but more likely another language's country, such as `kr`. */
+function mistakenCode(name: string, folder: Folder): Mistake[] {
+  const [written, meant] = [languageOf(name), languageNamed(languageOf(name))];
+  if (meant === undefined || meant === written) return [];
+  const names = new Intl.DisplayNames('en', { type: 'language' });
+  const fix = `If it is in ${names.of(meant)}, rename it to ${nameOnDisk(folder, name.replace(written, meant))}`;
+  return [{ file: folder.pathOf(name), line: 1, message: `This file is read as ${names.of(written)}. ${fix}.` }];
+}
+
 /** Warnings about the files that look like a lesson's text or its translation, but aren't named like one. */
 export function unreadTexts(folder: Folder): Mistake[] {
   const texts = textFilesIn(folder);
-  return folder
+  const unread = folder
     .entries()
     .flatMap((name) => (languageNamed(name) ? folder.filesIn(name).map((file) => `${name}/${file}`) : name))
     .filter((name) => markdown.test(name) && !texts.includes(name) && !isClutter(name))
@@ -51,4 +44,5 @@ export function unreadTexts(folder: Folder): Mistake[] {
         ? { file: folder.pathOf(name), line: 1, message: `This file isn't read. If learners should see it, ${fix}.` }
         : [];
     });
+  return [...unread, ...texts.flatMap((name) => mistakenCode(name, folder))];
 }

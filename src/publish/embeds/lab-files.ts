@@ -1,9 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
-import { isTextFile, readLabName } from '../../course/files/names.ts';
+import { isTextFile, misnamedTranslation, readLabName } from '../../course/files/names.ts';
 import { firstLabBlockLine } from '../../course/markdown/lab-block-line.ts';
 import type { Mistake } from '../../course/mistakes.ts';
-import { languageNamed } from '../../course/read/unread-texts.ts';
 import { projectFiles } from './project-files.ts';
 
 /* Finds the lab files of somebody's site, and those that are in the wrong place or have the wrong name. */
@@ -85,16 +84,13 @@ export function misplaced(file: string): Mistake[] {
   return [];
 }
 
-/** The warning for a translation with the wrong name, or a file that has a step's checks but won't be read as a lab. */
-function misnamed(file: string): Mistake[] {
+/** The warning for a file that has a step's checks, but won't be read as a lab. */
+function misnamed(file: string, labs: readonly string[]): Mistake[] {
   const name = basename(file);
-  const [, id, written = ''] = /^(.+)\.([^.]+)\.lab\.md$/.exec(name) ?? [];
-  const language = languageNamed(written);
-  if (language !== undefined && language !== written)
-    return [
-      { file: relative('', file), line: 1, message: `To make this a translation, name it ${id}.${language}.lab.md.` },
-    ];
   if (readLabName(name) || isTextFile(name)) return [];
+  // A lab reports its own translations when it's read.
+  const { id } = misnamedTranslation(name) ?? {};
+  if (labs.some((lab) => dirname(lab) === dirname(file) && readLabName(basename(lab))!.id === id)) return [];
   const line = firstLabBlockLine(readFileSync(file, 'utf8'));
   const meant = `${name.toLowerCase().replace(/(?:[-_.]labs?)?\.\w+$/, '')}.lab.md`;
   return line === undefined
@@ -105,5 +101,6 @@ function misnamed(file: string): Mistake[] {
 /** The lab files in and below a folder, with their translations, and warnings about those that are named wrongly. */
 export function labFilesIn(folder: string): { files: string[]; warnings: Mistake[] } {
   const texts = projectFiles(folder, /\.(?:mdx?|markdown)$/i);
-  return { files: texts.filter((file) => readLabName(basename(file))), warnings: texts.flatMap(misnamed) };
+  const files = texts.filter((file) => readLabName(basename(file)));
+  return { files, warnings: texts.flatMap((file) => misnamed(file, files)) };
 }

@@ -58,10 +58,10 @@ it('finds lab files outside packages, and those that lack the name', () => {
   ]);
 });
 
-it("warns about a country's code in place of a language's", () =>
-  expect(labFilesIn(project({ 'a.kr.lab.md': '# A' })).warnings).toMatchObject([
-    { message: 'To make this a translation, name it a.ko.lab.md.' },
-  ]));
+it('leaves a misnamed translation to the reader of its lab, so that it is reported once', () => {
+  const root = project({ 'a.lab.md': labFile, 'a.ko.md': labFile, 'a.kr.lab.md': labFile });
+  expect(labFilesIn(root).warnings).toEqual([]);
+});
 
 const readLab = (files: Record<string, string>) =>
   readLessonFolder(folderAt(join(project(files), 'a.lab.md')), { number: 1 });
