@@ -27,11 +27,13 @@ test('an exercise is written, checked, tried and taken away', async ({ page }) =
   expect(await violations(page, { within: '.source' })).toEqual([]);
 
   // The solution makes six tasks, not seven.
-  const prove = page.getByRole('button', { name: words.prove });
-  await prove.click();
+  const exportButton = page.getByRole('button', { name: words.export, exact: true });
+  await exportButton.click();
   await expect(page.locator('.findings')).toContainText('Step 1, condition 1: not met');
+  await expect(page.getByRole('region', { name: w.take }).getByRole('button')).toHaveText([w.saveJson]);
+  await exportButton.click();
   await page.getByRole('textbox', { name: w.solution }).fill('docker service scale shop=7');
-  await prove.click();
+  await page.getByRole('button', { name: words.prove }).click();
   await expect(page.getByText(words.proved)).toBeVisible();
 
   const preview = page.frameLocator('.stage iframe:not(.loading)');
@@ -40,7 +42,7 @@ test('an exercise is written, checked, tried and taken away', async ({ page }) =
   // The draft stays.
   await page.reload();
   await expect(title.first()).toHaveValue('Grow the shop');
-  await page.getByRole('button', { name: words.export, exact: true }).click();
+  await exportButton.click();
   await expect(page.getByRole('textbox', { name: w.link, exact: true })).toHaveValue(
     /\/embed\/v1\/en\/#exercise=1[\w-]+$/,
   );

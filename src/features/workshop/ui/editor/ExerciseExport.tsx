@@ -11,27 +11,31 @@ import { workshopWords } from '../../words/index.ts';
 import { draftFrom, textIn, type Json } from '../form/json-edits.ts';
 import { exerciseIn } from './draft.ts';
 import type { EditorProps } from './editor-props.ts';
+import { mistakesOf } from './Findings.tsx';
 
 /** An exercise as lines for one's own page, as a link, and as files. */
 export default function ExerciseExport(props: EditorProps): JSX.Element {
   const { session, locale } = props;
   const w = workshopWords[locale];
   const source = exerciseIn(session.draft.value) ?? '';
-  // What is passed on is what the worker has found no mistakes in.
-  const checked = session.reading.value?.lesson?.exercise?.source;
+  const proof = session.proof.value;
+  const hasBeenRead = session.reading.value?.lesson?.exercise?.source === source;
+  useEffect(() => {
+    if (hasBeenRead && proof === undefined) session.prove();
+  }, [session, hasBeenRead, proof]);
+  // Readers only get what has passed its proof.
+  const checked = typeof proof === 'object' && proof.mistakes.length === 0 ? proof.lesson?.exercise?.source : undefined;
   const exercise = useMemo(() => draftFrom(checked ?? ''), [checked]);
   const found = useMemo(() => findSecrets([dataPassage(exercise)]), [exercise]);
-  const proof = session.proof.value;
-  const hasPassed = typeof proof === 'object' && proof.failure === undefined && proof.mistakes.length === 0;
+  const hasMistakes = mistakesOf(session).length > 0;
   return (
     <section class="share" aria-label={w.take}>
-      {checked !== undefined && !hasPassed && <p class="mistake">{w.unproved}</p>}
       {checked !== undefined && exercise ? (
         <SecretsGate {...{ locale, found }}>
           {() => <Published {...props} {...{ exercise }} source={checked} />}
         </SecretsGate>
       ) : (
-        <p>{w.takeFirst}</p>
+        <p role="status">{hasMistakes ? w.takeFirst : w.unproved}</p>
       )}
       {/* With mistakes too, since this may be the only way to keep it. */}
       <button type="button" class="btn" onClick={() => saveFile('exercise.json', source, 'application/json')}>

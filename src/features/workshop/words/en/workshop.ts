@@ -45,7 +45,7 @@ export const workshop = {
   },
   take: 'Export',
   takeFirst: 'Fix the mistakes first.',
-  unproved: 'This exercise hasn’t passed “Check it” yet, so readers may not be able to solve it.',
+  unproved: 'The link, the HTML and the package appear once the exercise has passed its check.',
   element: 'HTML element',
   frame: "Iframe, for pages that don't allow scripts",
   link: 'Link',

@@ -47,7 +47,7 @@ export const workshop: typeof en.workshop = {
   },
   take: '내보내기',
   takeFirst: '잘못된 곳을 먼저 고쳐 주세요.',
-  unproved: '아직 검사를 통과하지 않아서, 독자가 풀 수 없을지도 몰라요.',
+  unproved: '검사를 통과하면 링크와 HTML, 패키지가 여기에 나와요.',
   element: 'HTML 요소',
   frame: 'iframe(스크립트를 쓸 수 없는 페이지용)',
   link: '링크',
