@@ -184,10 +184,7 @@ export class Prose {
     if (file.isMarkdown) {
       const address = isValid && (URL.canParse(href) ? href : this.#hooks.relativeLink?.(href));
       if (!address && file.isLab)
-        file.warn(
-          link.position?.start.line ?? 1,
-          `"${href}" shows as text. Link to a step's heading, or write a full address.`,
-        );
+        file.report(link, `"${href}" would show as text. Link to a step's heading, or write a full address.`);
       // A picture that is left out has become a link itself.
       const label = children.flatMap((node) =>
         typeof node !== 'string' && 'tag' in node && node.tag === 'a' ? node.children : node,

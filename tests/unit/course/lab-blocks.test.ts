@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { MemoryFolder } from '../../../src/course/files/memory-folder.ts';
 import { proveLesson } from '../../../src/course/prove/prove-lesson.ts';
+import { firstLabBlockLine } from '../../../src/course/markdown/lab-block-line.ts';
 import { readLessonFolder } from '../../../src/course/read/lesson-folder.ts';
 import { fullBuilder } from '../../../src/lessons/formats/full-builder.ts';
 import { labFile } from './sample.ts';
@@ -8,6 +9,7 @@ import { labFile } from './sample.ts';
 const folderOf = (files: Record<string, string>): MemoryFolder => new MemoryFolder('scale', Object.entries(files));
 const read = (text: string, more: Record<string, string> = {}, edition?: string) =>
   readLessonFolder(folderOf({ 'en.md': text, ...more }), { number: 1, edition });
+const proofOf = (text: string) => proveLesson(fullBuilder().lesson(read(text).data), folderOf({ 'en.md': text }));
 const plain = labFile.replace(/```yaml [^]*?```\n/g, '');
 const step = '```yaml step\nchecks: [{ service: shop, running: 6 }]\n```\n';
 
@@ -76,7 +78,7 @@ test.each([
   [
     'a misspelled service',
     labFile.replace('3 }', '3 }\n  - never: { tasks: shopp, failed: 1 }'),
-    'Did you mean "shop"?',
+    'Did you mean "shop"',
   ],
   [
     'checks that a question hides',
@@ -86,7 +88,22 @@ test.each([
       .replace('```yaml step', `${question}$&`),
     'all but the question',
   ],
-])('a proof warns about %s', { tags: 'slow' }, async (_, text, message) => {
-  const warnings = await proveLesson(fullBuilder().lesson(read(text).data), folderOf({ 'en.md': text }));
-  expect(warnings).toMatchObject([{ file: 'en.md', message: expect.stringContaining(message) }]);
+])('a proof fails for %s', { tags: 'slow' }, async (_, text, message) => {
+  await expect(proofOf(text)).rejects.toThrow(new RegExp(`^en.md:\\d+: .*${message}`));
+});
+
+const withoutShop2 = labFile.replace('3 }', '3 }\n  - never: { tasks: shop2, failed: 1 }');
+test.each([
+  [
+    'only exists for a while',
+    withoutShop2.replace('shop=3', 'shop=3\ndocker service create --name shop2 nginx\ndocker service rm shop2'),
+  ],
+  ['the goal names', withoutShop2.replace('```yaml step', "<Goal>Scale it, and don't create `shop2`.</Goal>\n\n$&")],
+])('a proof accepts a similar name of a service that %s', { tags: 'slow' }, async (_, text) => {
+  expect(await proofOf(text)).toEqual([]);
+});
+
+test('a block is marked in any case, also for those who look without a parser', () => {
+  const text = labFile.replace('yaml lab', 'YAML lab');
+  expect([read(text).data, firstLabBlockLine(text)]).toEqual([read(labFile).data, 3]);
 });

@@ -70,7 +70,8 @@ it.each([
   [{ 'a.ko.md': '' }, 'rename it to a.ko.lab.md, beside a.lab.md'],
   [{ 'a.lab.ko.md': '' }, 'rename it to a.ko.lab.md, beside a.lab.md'],
   [{ 'a.ko.lab.md': labFile.replace('The shop is busy.', '<Hint>A</Hint>') }, 'a.ko.lab.md has a <Hint>'],
-  [{ 'a.lab.md': labFile.replace('busy', '[busy](#ad-replicas)') }, '"#ad-replicas" shows as text'],
+  [{ 'a.jp.lab.md': '' }, 'rename it to a.ja.lab.md, beside a.lab.md'],
+  [{ 'a.kr.lab.md': labFile }, 'read as Kanuri. If it is in Korean, rename it to a.ko.lab.md'],
 ])('warns about %j', (files, message) =>
   expect(readLab({ 'a.lab.md': labFile, 'a.md': '', ...files }).warnings).toMatchObject([
     { message: expect.stringContaining(message) },
@@ -102,6 +103,8 @@ it('a lab file has its translations, and nothing else from its folder', async ()
 
 it.each([
   ['My Lab.lab.md', labFile, ':1: Rename this file: use only lowercase'],
+  ['a.jp.lab.md', labFile, ':1: To make this a translation, name it a.ja.lab.md.'],
+  ['a.lab.md', labFile.replace('busy', '[busy](#ad-replicas)'), 'a.lab.md:11: "#ad-replicas" would show as text'],
   ['on-call.lab.md', labFile, ':1: Rename this file: Swarmbox uses'],
   ['a.lab.md', labFile.replace('yaml step', 'yaml'), 'a.lab.md:17: Begin this block with'],
   ['a.lab.md', labFile.replace('shop=3\n```', 'shop=3'), /^[^\n]*a.lab.md:13: This block isn't closed[^\n]*$/],

@@ -4,7 +4,7 @@ import { localeOf } from '../../../i18n/text.ts';
 import { lineOfMistake, lineOfProblem } from '../../../lessons/formats/exercise/lines.ts';
 import { prove, type Problem } from '../../../lessons/formats/exercise/prove.ts';
 import { readExerciseData } from '../../../lessons/formats/exercise/read.ts';
-import { markdownWarnings } from '../../../lessons/formats/exercise/warnings.ts';
+import { markdownFindings } from '../../../lessons/formats/exercise/markdown-findings.ts';
 import { fullBuilder } from '../../../lessons/formats/full-builder.ts';
 import { textOfExercise } from '../../../ui/embedded/lesson-text.ts';
 import { exerciseFile } from '../ui/editor/draft.ts';
@@ -31,9 +31,9 @@ export async function runExerciseJob({ kind, language }: Job, source: string): P
   });
   const exercise = { ...data, lesson: fullBuilder().lesson(data.lesson) };
   const { documents } = textOfExercise(exercise);
-  const warnings = markdownWarnings(exercise);
+  const { mistakes, warnings } = markdownFindings(exercise);
   return {
-    mistakes: kind === 'prove' ? (await finish(prove(exercise, warnings))).map(atItsLine) : [],
+    mistakes: [...mistakes, ...(kind === 'prove' ? await finish(prove(exercise)) : [])].map(atItsLine),
     warnings: warnings.map(atItsLine),
     lesson: { data: data.lesson, documents, terms: {}, exercise: { source, run: data.run } },
   };

@@ -4,7 +4,7 @@ import { joinCjkLines } from '../../../text/cjk-lines.ts';
 
 /*
  * The subset of Markdown for the texts of JSON exercises. It is parsed in the reader's browser, where a complete parser
- * would add to every embed's download. Anything else stays text, including HTML, and warnings.ts tells the author so.
+ * would add to every embed's download. Anything else stays text, including HTML, and markdown-findings.ts reports it.
  */
 
 const element = (

@@ -7,7 +7,7 @@ import type { Action, Lesson } from '../../model/schema.ts';
 import { say, type Text } from '../../../i18n/text.ts';
 import { begin, perform, solve, solvePrepared } from '../../run/walkthrough.ts';
 import { watchCaptions, type CaptionWatch } from '../../run/watch-captions.ts';
-import { misspelledServices, onlyQuestionLeft } from './doubts.ts';
+import { misspelledServices, onlyQuestionLeft } from './idle-checks.ts';
 import type { Exercise } from './index.ts';
 
 /** The virtual time for which a step is left alone, to check that it does not solve itself. */
@@ -37,15 +37,12 @@ const neverShown: Text = {
 };
 const unsolved: Text = { ko: '해법을 실행해도 맞지 않아요: {why}', en: 'not met by the solution: {why}' };
 
-/**
- * Works through an exercise as a reader would, and finds steps that fail.
- * @param doubts receives the checks that pass, but may not do their job
- */
-export function* prove(exercise: Provable, doubts: Problem[] = []): LabWork<Problem[]> {
+/** Works through an exercise as a reader would, and finds steps that fail, and checks that don't do their job. */
+export function* prove(exercise: Provable): LabWork<Problem[]> {
   const problems: Problem[] = [];
   const lab = localLabFor(exercise.lesson, exercise.lesson.id);
   try {
-    yield* goThrough(exercise, lab, problems, doubts);
+    yield* goThrough(exercise, lab, problems);
   } catch (error) {
     if (!(error instanceof UnendedError)) throw error;
     const taskError = taskErrorIn(lab.lab.view());
@@ -90,12 +87,7 @@ function* unshownCaptions(lab: LocalLab, watch: CaptionWatch, place: string): La
   return watch.unshown().map((id) => ({ place: `${place}.captions.${id}`, what: neverShown }));
 }
 
-function* goThrough(
-  { lesson, run, checkPlaces }: Provable,
-  lab: LocalLab,
-  problems: Problem[],
-  doubts: Problem[],
-): LabWork<void> {
+function* goThrough({ lesson, run, checkPlaces }: Provable, lab: LocalLab, problems: Problem[]): LabWork<void> {
   /** Failing commands are mistakes of the author, which readers would not see. */
   const note = (place: string, actions: readonly Action[], results: readonly CommandResult[]): void => {
     const commands = actions.flatMap((action, i) => (typeof action === 'string' || 'line' in action ? [i] : []));
@@ -106,18 +98,20 @@ function* goThrough(
           what: say(failed, { exit, line: errorLine(stderr || stdout) }),
         });
   };
+  const services = new Set<string>();
+  lab.lab.output.subscribe(({ type }) => {
+    if (type !== 'patch') return;
+    const { swarm, otherSwarms = [] } = lab.view;
+    for (const each of [swarm, ...otherSwarms])
+      for (const { name } of Object.values(each?.services ?? {})) services.add(name);
+  });
   const setup = lesson.setup ?? [];
   note('setup', setup, yield* lab.run(perform(lesson, setup, 'setup', lab.view)));
   note('run', run, yield* lab.run(perform(lesson, run, 'run', lab.view)));
   yield* lab.run(solvePrepared(lesson, lab.view));
-  const services = new Set<string>();
-  const noteServices = (): void => {
-    for (const { name } of Object.values(lab.lab.view().swarm?.services ?? {})) services.add(name);
-  };
   for (const [i, step] of lesson.steps.entries()) {
     const place = `steps[${i}]`;
     note(`${place}.setup`, step.setup ?? [], yield* lab.run(begin(lesson, step, lab.view)));
-    noteServices();
     const captions = watchCaptions(lab.lab, step);
     if (step.checks.length === 0) {
       yield* lab.run(solve(lesson, step, lab.view));
@@ -132,10 +126,10 @@ function* goThrough(
     const ofCluster = lab.tracker.standing.verdicts.filter((_, n) => !step.checks[n]!.question);
     const before = specsIn(lab.lab.view());
     const results = yield* lab.run(solve(lesson, step, lab.view));
-    if (ofCluster.length > 0 && ofCluster.every(({ met }) => met) && specsIn(lab.lab.view()) !== before)
-      doubts.push({ place: `${place}.checks`, what: onlyQuestionLeft });
     const { verdicts, met } = lab.tracker.standing;
     if (met) {
+      if (ofCluster.length > 0 && ofCluster.every(({ met }) => met) && specsIn(lab.lab.view()) !== before)
+        problems.push({ place: `${place}.checks`, what: onlyQuestionLeft });
       problems.push(...(yield* unshownCaptions(lab, captions, place)));
       continue;
     }
@@ -154,8 +148,12 @@ function* goThrough(
         problems.push({ place: at, what, ...(taskError && { taskError }) });
     }
   }
-  noteServices();
-  for (const [i, { checks }] of lesson.steps.entries())
-    for (const what of checks.flatMap((check) => misspelledServices(check, [...services])))
-      doubts.push({ place: `steps[${i}].checks`, what });
+  // After a failure, a service may be missing for that reason.
+  if (problems.length > 0) return;
+  for (const [i, step] of lesson.steps.entries())
+    for (const [n, check] of step.checks.entries())
+      for (const what of misspelledServices(check, step, [...services])) {
+        const place = checkPlaces?.[i]?.[n] ?? `steps[${i}].checks[${n}]`;
+        if (!problems.some((each) => each.place === place && each.what.en === what.en)) problems.push({ place, what });
+      }
 }

@@ -2,7 +2,8 @@ import { describe, expect, test } from 'vitest';
 import type { DocumentNode } from '../../../../../src/lessons/model/document.ts';
 import { readExercise } from '../../../../../src/lessons/formats/exercise/index.ts';
 import { parseInline, parseText } from '../../../../../src/lessons/formats/exercise/markup.ts';
-import { markdownWarnings } from '../../../../../src/lessons/formats/exercise/warnings.ts';
+import { proveJson } from '../../../../../src/course/prove/prove-json.ts';
+import { markdownFindings } from '../../../../../src/lessons/formats/exercise/markdown-findings.ts';
 
 /** Elements as HTML, other nodes as JSON. */
 const written = (nodes: readonly DocumentNode[]): string =>
@@ -77,19 +78,19 @@ describe('warnings', () => {
   const warnings = (step: object): string[] => {
     const exercise = readExercise(JSON.stringify({ steps: [{ title: '1. Scale', ...step }] }));
     if ('mistakes' in exercise) throw new Error(JSON.stringify(exercise.mistakes));
-    return markdownWarnings(exercise).map(({ place, what }) => `${place}: ${what.en}`);
+    const { mistakes, warnings: found } = markdownFindings(exercise);
+    expect(mistakes).toEqual([]);
+    return found.map(({ place, what }) => `${place}: ${what.en}`);
   };
 
   test.each([
     ['| a | b |\n| --- | --- |', 'tables'],
     ['![diagram](https://a.example/a.png)', 'images'],
-    ['- See [the `next` page](../next/).', 'links'],
     ['> Careful', 'block quotes'],
     ['Title\n=====', 'horizontal rules'],
     ['One<br>two', 'HTML'],
     ['This is _important_.', 'use asterisks'],
     ['~~old~~', 'strikethrough'],
-    ['```sh run host=web1\nls\n```', 'there is no host web1'],
   ])('name what readers would see unformatted in %j', (text, start) => {
     expect(warnings({ text })).toEqual([expect.stringContaining(`steps[0].text: ${start}`)]);
   });
@@ -101,9 +102,8 @@ describe('warnings', () => {
     ]);
   });
 
-  test('accept blocks in a hint, and check the hosts of its commands', () => {
+  test('accept blocks in a hint', () => {
     expect(warnings({ hint: 'Try:\n```sh run\nls\n```' })).toEqual([]);
-    expect(warnings({ hint: '```sh run host=web1\nls\n```' })).toEqual([expect.stringContaining('no host web1')]);
   });
 
   test('name a check by its place in the JSON, even after one with several conditions', () => {
@@ -120,4 +120,14 @@ describe('warnings', () => {
     const text = 'Run `a </b> _c_` on <node> for my_db_password, see [docs](https://a.example).\n```\n---\n> a\n```';
     expect(warnings({ text })).toEqual([]);
   });
+});
+
+test.each([
+  ['text', '- See [the `next` page](../next/).', 'links need a full address'],
+  ['text', '```sh run host=web1\nls\n```', 'there is no host web1'],
+  ['hint', '```sh run host=web1\nls\n```', 'there is no host web1'],
+])("a proof fails for a %s that wouldn't work: %j", async (field, text, start) => {
+  const { mistakes, warnings } = await proveJson(JSON.stringify({ steps: [{ title: 'A', [field]: text }] }, null, 1));
+  expect(mistakes).toEqual([{ line: 5, message: expect.stringContaining(`steps[0].${field}: ${start}`) }]);
+  expect(warnings).toEqual([]);
 });

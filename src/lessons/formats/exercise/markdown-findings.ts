@@ -7,6 +7,11 @@ import type { Problem } from './prove.ts';
 
 /* Finds Markdown in an exercise that markup.ts doesn't support, and that readers would see as it is written. */
 
+const deadLink: Text = {
+  ko: '링크는 [텍스트](https://…)처럼 전체 주소로 쓰세요. 링크가 아니라면 백틱으로 감싸세요',
+  en: "links need a full address, as in [text](https://…). If this isn't a link, put it between backticks",
+};
+
 const unsupported: readonly (readonly [RegExp, Text])[] = [
   [
     /^(?=.*\|)(?=.*--)[ |:-]+$/m,
@@ -22,13 +27,7 @@ const unsupported: readonly (readonly [RegExp, Text])[] = [
       en: "images aren't supported: put them in the page around the lab",
     },
   ],
-  [
-    /(?<!!)\[[^[\]]*\]\([^()]|^ {0,3}\[[^[\]]+\]: /m,
-    {
-      ko: '링크는 [텍스트](https://…)처럼 전체 주소로 쓰세요',
-      en: 'links need a full address, as in [text](https://…)',
-    },
-  ],
+  [/(?<!!)\[[^[\]]*\]\([^()]|^ {0,3}\[[^[\]]+\]: /m, deadLink],
   [/^ {0,3}> /m, { ko: '인용문은 지원하지 않아요', en: "block quotes aren't supported" }],
   [
     /^ {0,3}(?:-{3,}|={3,}|\*{3,}|_{3,}) *$/m,
@@ -54,7 +53,7 @@ const onlyInText: Text = {
 };
 const noHost: Text = {
   ko: '{host} 호스트가 없어서 첫 번째 호스트에서 명령이 실행돼요',
-  en: 'there is no host {host}, so the command runs on the first host',
+  en: 'there is no host {host}, so the command would run on the first host',
 };
 
 /** The text that the parser has left as it was. Each piece of code becomes one letter, since it may contain anything. */
@@ -78,32 +77,37 @@ function inLine(text: string): Text[] {
   return [...(hasBlocks ? [onlyInText] : []), ...unsupportedIn(parseInline(text))];
 }
 
-function inText(text: string, hosts: readonly string[]): Text[] {
-  const nodes = parseText(text);
-  const unknown = allNodes(nodes)
+const unknownHosts = (text: string, hosts: readonly string[]): Text[] =>
+  allNodes(parseText(text))
     .flatMap((node) => (node.type === 'command' ? (node.host ?? []) : []))
-    .filter((host) => !hosts.includes(host) && !host.startsWith('@'));
-  return [...unsupportedIn(nodes), ...unknown.map((host) => say(noHost, { host }))];
-}
+    .filter((host) => !hosts.includes(host) && !host.startsWith('@'))
+    .map((host) => say(noHost, { host }));
 
-/** The warnings for all texts of an exercise, each once for its place. They don't keep the exercise from running. */
-export function markdownWarnings({ lesson, texts, checkPlaces }: Exercise): Problem[] {
+/**
+ * Looks at all texts of an exercise, and reports each finding once for its place. A link or a button that wouldn't work
+ * is a mistake, and a format that only shows as it's written is a warning. Neither keeps the exercise from running.
+ */
+export function markdownFindings({ lesson, texts, checkPlaces }: Exercise): Record<'mistakes' | 'warnings', Problem[]> {
   const hosts = startOf(lesson.start).hosts.map(({ name }) => name);
-  const warnings = new Map<string, Problem>();
-  const look = (place: string, text: Text | undefined, find = inLine): void => {
-    for (const what of text ? languages.flatMap((language) => find(text[language])) : [])
-      warnings.set(`${place} ${what.en}`, { place, what });
+  const [mistakes, warnings] = [new Map<string, Problem>(), new Map<string, Problem>()];
+  const look = (place: string, text: Text | undefined, hasBlocks = false): void => {
+    for (const written of text ? languages.map((language) => text[language]) : []) {
+      for (const what of hasBlocks ? unsupportedIn(parseText(written)) : inLine(written))
+        (what === deadLink ? mistakes : warnings).set(`${place} ${what.en}`, { place, what });
+      for (const what of hasBlocks ? unknownHosts(written, hosts) : [])
+        mistakes.set(`${place} ${what.en}`, { place, what });
+    }
   };
   for (const [i, { id, title, goal, hint, checks }] of lesson.steps.entries()) {
     const step = `steps[${i}]`;
     look(`${step}.title`, title);
-    look(`${step}.text`, texts.get(id), (text) => inText(text, hosts));
+    look(`${step}.text`, texts.get(id), true);
     if (goal !== title) look(`${step}.goal`, goal);
-    look(`${step}.hint`, hint, (text) => inText(text, hosts));
+    look(`${step}.hint`, hint, true);
     for (const [n, { words, question }] of checks.entries()) {
       const asked = question ? [question.question, ...Object.values(question.options), question.reason] : [];
       for (const text of [words, ...asked]) look(checkPlaces?.[i]?.[n] ?? `${step}.checks`, text);
     }
   }
-  return [...warnings.values()];
+  return { mistakes: [...mistakes.values()], warnings: [...warnings.values()] };
 }
