@@ -1,7 +1,7 @@
 import { readExercise } from '../../lessons/formats/exercise/index.ts';
 import { lineOfMistake, lineOfProblem } from '../../lessons/formats/exercise/lines.ts';
 import { prove, type Problem } from '../../lessons/formats/exercise/prove.ts';
-import { markdownWarnings } from '../../lessons/formats/exercise/warnings.ts';
+import { markdownFindings } from '../../lessons/formats/exercise/markdown-findings.ts';
 import { mistakeLine } from '../../validation/mistake.ts';
 import { finish } from './prove.ts';
 
@@ -33,9 +33,9 @@ export async function proveJson(json: string): Promise<JsonProof> {
     line: lineOfProblem(json, problem),
     message: `${problem.place}: ${problem.what.en}`,
   });
-  const warnings = markdownWarnings(exercise);
+  const { mistakes, warnings } = markdownFindings(exercise);
   return {
-    mistakes: (await finish(prove(exercise, warnings))).map(findingOf),
+    mistakes: [...mistakes, ...(await finish(prove(exercise)))].map(findingOf),
     warnings: warnings.map(findingOf),
     steps: exercise.lesson.steps.map(({ id }) => id),
   };
