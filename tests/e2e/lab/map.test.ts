@@ -41,9 +41,9 @@ test(
     await expect(host.locator('.host-state')).toContainText('Drain');
     await expect(now).toBeDisabled();
 
-    for (const width of [1280, 1024]) {
+    for (let width = 1280; width > 900; width -= 16) {
       await page.setViewportSize({ width, height: 800 });
-      expect(await cutNames(page.locator('.lab'))).toEqual([]);
+      expect(await cutNames(page.locator('.lab')), `at ${width} px`).toEqual([]);
       await expect(page.getByRole('button', { name: en.labMenu })).toBeInViewport({ ratio: 1 });
     }
     await page.setViewportSize({ width: 390, height: 844 });
