@@ -148,9 +148,15 @@ for (const [language, colorScheme, width] of [
       for (const lab of labs) await lab.frame.locator('#run').waitFor();
       expect(await found()).toEqual([]);
       for (const lab of labs.slice(0, 2)) await lab.start();
-      // On a phone, the exercise opens with its text, and has no terminal yet.
-      await labs[2]!.frame.locator('#run').click();
-      await labs[2]!.frame.locator('.mbar, .xterm-rows').filter({ visible: true }).first().waitFor();
+      const exercise = labs[2]!;
+      await exercise.frame.locator('#run').click();
+      // On a phone, the exercise opens with its text, and its terminal is in another view.
+      if (width < 600) {
+        await exercise.frame.locator('.dock').waitFor();
+        expect(await found()).toEqual([]);
+        await exercise.frame.locator('.mbar [value=lab]').click();
+      }
+      await exercise.expectRow(/^root@swarm-manager:~#$/);
       expect(await found()).toEqual([]);
     },
   );
