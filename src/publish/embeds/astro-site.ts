@@ -4,6 +4,7 @@ import { join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { AstroConfig } from 'astro';
 import { Mistakes } from '../../course/mistakes.ts';
+import { withoutSite } from '../../embed/build/without-site.ts';
 import { embedFiles, lessonOf, type OwnFiles, type Selection } from './embed-files.ts';
 import { findOnSite, isElsewhere, pathOf } from './exercise-src.ts';
 import { labFilesIn, misplaced } from './lab-files.ts';
@@ -29,6 +30,10 @@ export interface BuiltPage {
 }
 
 type Copy = OwnFiles & Findings & { readonly served: ReturnType<typeof embedFiles> };
+
+/** A lesson's file without the version of its whole course, which a frame's page contains. */
+const ownPart = (file: string, content: Buffer): Buffer | string =>
+  file.endsWith('.html') ? withoutSite(content.toString(), { version: 'any' }) : content;
 
 /** The labs of an Astro site: the files that they need, and their mistakes. */
 export class AstroSite {
@@ -106,7 +111,8 @@ export class AstroSite {
       const hash = createHash('sha256');
       const found = !lesson && src && !isElsewhere(src) ? this.#find(src, address, undefined) : undefined;
       if (found && 'path' in found) hash.update(readFileSync(found.path));
-      if (lesson) for (const [file, content] of files) if (lessonOf(file) === lesson) hash.update(content);
+      if (lesson)
+        for (const [file, content] of files) if (lessonOf(file) === lesson) hash.update(ownPart(file, content));
       const key = lesson || src;
       return key ? [[key, hash.digest('hex')] as const] : [];
     });

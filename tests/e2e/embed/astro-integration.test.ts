@@ -2,8 +2,11 @@ import { spawn, spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { expect, type Page } from '@playwright/test';
+import type { AstroConfig } from 'astro';
 import { freePort } from '../../../scripts/browser/free-port.ts';
+import { AstroSite } from '../../../src/publish/embeds/astro-site.ts';
 import { writeFiles } from '../../../src/publish/write-site.ts';
 import { labFile } from '../../unit/course/sample.ts';
 import { EmbeddedLab } from '../embed-host.ts';
@@ -110,4 +113,24 @@ test('the integration supplies them in the preview, which follows edits', async 
   } finally {
     server.kill();
   }
+});
+
+test("an edit to a course's lesson leaves the others' labs running", async () => {
+  writeFiles(cwd, [
+    ['course/course.yaml', 'title: Shop\nparts: [{ title: Shop, lessons: [one, two] }]'],
+    ['course/one/en.md', labFile],
+    ['course/two/en.md', labFile],
+  ]);
+  const root = pathToFileURL(`${cwd}/`);
+  const site = new AstroSite({ course: 'course' }, {
+    root,
+    base: '/',
+    cacheDir: new URL('.cache/', root),
+  } as AstroConfig);
+  const html = '<swarm-lab lesson="one"></swarm-lab><swarm-lab lesson="two"></swarm-lab>';
+  const versions = () => site.versionsOn({ name: 'index.html', address: '/', html });
+  const before = await versions();
+  writeFiles(cwd, [['course/two/en.md', labFile.replace('busy', 'very busy')]]);
+  site.refresh();
+  expect(await versions()).toEqual({ one: before['one'], two: expect.not.stringMatching(before['two']!) });
 });
