@@ -68,7 +68,7 @@ test('a lesson is edited beside its preview, checked and exported', { tag: '@ful
   // New words leave the lab as it is.
   await edit('en.mdx', 'Run three replicas', 'Start three copies');
   await expect(preview.locator('.dock').getByText('Start three copies')).toBeVisible();
-  await expect(terminal).toContainText('docker stack deploy');
+  await expect(terminal).toContainText('Creating service shop_web');
   await preview.getByText('One on each node').click();
   await expect(preview.locator('.out:not(.listing)')).toContainText('shop_web.3');
 
