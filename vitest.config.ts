@@ -5,7 +5,7 @@ import { lessonIds } from './scripts/test/subjects.ts';
 
 /** Folders of `src` without JSX or style sheets. Node imports and runs them faster without Vite's transform. */
 const plain =
-  'emulator|lab|lessons|course(?!/bundle/)|client|why|blocks|sharing|twin|library|shell|validation|i18n|text|features/on-call/model';
+  'emulator|lab|lessons|course(?!/bundle/)|client|why|blocks|sharing|twin|library|shell|validation|i18n|text|threads|features/on-call/model';
 /** Only coverage needs that transform. */
 const nativeImports = process.argv.includes('--coverage') ? [] : [new RegExp(`/src/(${plain})/`)];
 

@@ -48,7 +48,7 @@ export class Ledger {
   *storeAndRead(client: SiteClient, address: string, patience: Micros): Co<Audit | TrafficFailure> {
     const target = this.#target;
     // It can't be guessed from the earlier ones.
-    const record = `R-${mix('record', this.#clock.now)[0]!.toString(16).toUpperCase().padStart(8, '0')}`;
+    const record = `R-${mix('record', this.#clock.now)[0].toString(16).toUpperCase().padStart(8, '0')}`;
     const stored = yield* client.get(address, patience, { target, body: record });
     if (stored.failure) return stored.failure;
     if (stored.response?.status !== 201) return 'wrong page';

@@ -5,7 +5,7 @@ export class Random {
   #state: number;
 
   constructor(seed: number) {
-    this.#state = mix(String(seed), 0)[0]! || 1;
+    this.#state = mix(String(seed), 0)[0] || 1;
   }
 
   /** An integer from 0 up to, but not including, `limit`. It comes from xorshift32. */

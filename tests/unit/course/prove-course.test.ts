@@ -3,6 +3,7 @@ import { expect, test, vi } from 'vitest';
 import { proofThreads } from '../../../src/bin/shared/proof-threads.ts';
 import { loadCourse } from '../../../src/course/index.ts';
 import { proveEach, type ProofOptions } from '../../../src/course/prove/prove-course.ts';
+import type { Proof } from '../../../src/course/prove/prove-lesson.ts';
 import { challenge, lab, text, writeCourse } from './sample.ts';
 
 test('threads find the same mistakes as one core, in the same order', async () => {
@@ -21,7 +22,7 @@ test('threads find the same mistakes as one core, in the same order', async () =
       found.push([lesson.id, mistakes.map(({ line }) => line)]);
     return found;
   };
-  const answered = vi.fn((proof) => proof);
+  const answered = vi.fn((proof: Proof) => proof);
   const start = () => {
     const { run, stop } = proofThreads.start();
     return { run: (job: Parameters<typeof run>[0]) => run(job).then(answered), stop };

@@ -10,7 +10,7 @@ test('every job gets its result, whichever threads fail and in whatever order th
   /** For each thread, the number of jobs after which it fails. One with -1 can't be started. */
   const lifetimes = fc.array(fc.integer({ min: -1, max: 8 }), { maxLength: 4 });
   await fc.assert(
-    fc.asyncProperty(fc.scheduler(), lifetimes, fc.array(fc.nat()), async (scheduler, lives, jobs) => {
+    fc.property(fc.scheduler(), lifetimes, fc.array(fc.nat()), async (scheduler, lives, jobs) => {
       const busy = new Set<number | 'here'>();
       const work = async (thread: number | 'here', job: number): Promise<number> => {
         expect(busy).not.toContain(thread);

@@ -52,7 +52,7 @@ export const main = program(function* (self) {
     ['COMMAND', 'PID', 'USER', '  FD ', ' TYPE', 'DEVICE', 'SIZE/OFF', 'NODE', 'NAME'],
     ...found.map(({ name, pid, user, fd, family, protocol, state, header: { source, sourcePort, address, port } }) => [
       ...[name.slice(0, 9), String(pid), user, `${fd}u`, family === 'ipv4' ? 'IPv4' : 'IPv6'],
-      ...[String(10_000 + (mix(protocol, pid, sourcePort, port)[0]! % 90_000)), '0t0', protocol.toUpperCase()],
+      ...[String(10_000 + (mix(protocol, pid, sourcePort, port)[0] % 90_000)), '0t0', protocol.toUpperCase()],
       `${end(source, sourcePort)}${port ? `->${end(address, port)}` : ''} ${protocol === 'tcp' ? `(${state})` : ''}`,
     ]),
   ];

@@ -73,9 +73,7 @@ function listeners(self: Process, residents: readonly Process[], usual: Process 
   const files = plug === plug.root ? undefined : usual?.space.files;
   if (files?.exists('/etc/resolv.conf') && files.readFile('/etc/resolv.conf').includes('127.0.0.11'))
     for (const protocol of ['tcp', 'udp'] as const)
-      found.unshift(
-        socket(protocol, 32_768 + (mix(plug.name, protocol)[0]! % 28_232), 'ipv4', undefined, '127.0.0.11'),
-      );
+      found.unshift(socket(protocol, 32_768 + (mix(plug.name, protocol)[0] % 28_232), 'ipv4', undefined, '127.0.0.11'));
   return found;
 }
 

@@ -61,7 +61,7 @@ export const lengthOf = ({ protocol, inner, burst: { flags, size } }: Sighting):
   overheadOf(inner?.tunnel) +
   (flags.startsWith('S') ? 8 : flags.startsWith('R') ? -12 : 0);
 
-const hash = (...parts: (string | number)[]): number => mix('packet', ...parts)[0]!;
+const hash = (...parts: (string | number)[]): number => mix('packet', ...parts)[0];
 const hex = (value: number, digits = 4): string => `0x${value.toString(16).padStart(digits, '0').slice(-digits)}`;
 const checksumOf = ({ header, burst }: Sighting): number =>
   hash(header.source, header.sourcePort, burst.sequence, burst.acknowledged, burst.flags);

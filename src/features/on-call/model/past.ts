@@ -72,7 +72,7 @@ const commit = (id: IncidentId, message: string): string =>
   `cd {folder} && git add -A && git commit -q --author ${quoted(pick(id, message, authors))} -m ${quoted(message)}`;
 
 function fillRecords({ seed }: IncidentId): Line {
-  const factor = mix('records', seed)[0]! % 1_000_000_007;
+  const factor = mix('records', seed)[0] % 1_000_000_007;
   const rows = `$(for i in $(seq ${storedRecords}); do printf "('R-%08X')," $((i * i * ${factor} % 4294967291)); done | sed 's/,$//')`;
   return { host: '{dbHost}', line: `${psql} -c "INSERT INTO {records} (reference) VALUES ${rows}"` };
 }

@@ -19,11 +19,11 @@ const oddityCounts: Readonly<Record<Difficulty, number>> = { easy: 1, medium: 2,
 
 /** Chooses one of several things. The same incident and purpose always give the same choice. */
 export const pick = <T>(id: IncidentId, purpose: string, options: readonly T[]): T =>
-  options[mix(formatIncidentId(id), purpose)[0]! % options.length]!;
+  options[mix(formatIncidentId(id), purpose)[0] % options.length]!;
 
 /** Shuffles by a hash of each thing's ID, so that the order doesn't depend on that of the list. */
 export function shuffled<T extends { readonly id: string }>(id: IncidentId, purpose: string, all: readonly T[]): T[] {
-  const ranked = all.map((item) => ({ item, rank: mix(formatIncidentId(id), purpose, item.id)[0]! }));
+  const ranked = all.map((item) => ({ item, rank: mix(formatIncidentId(id), purpose, item.id)[0] }));
   return ranked.sort((a, b) => a.rank - b.rank).map(({ item }) => item);
 }
 

@@ -19,7 +19,7 @@ export function incidentsOf(shift: ShiftId): IncidentId[] {
     const difficulty = difficultyAt(shift, index);
     let best: { id: IncidentId; plan: ReturnType<typeof planIncident>; repeats: number } | undefined;
     for (let n = 0; n < candidates && best?.repeats !== 0; n++) {
-      const seed = (mix('shift', formatShiftId(shift), index, n)[0]! % maxSeed) + 1;
+      const seed = (mix('shift', formatShiftId(shift), index, n)[0] % maxSeed) + 1;
       const id = { version: shift.version, difficulty, seed };
       const plan = planIncident(id);
       // A repeated cause is worse than a repeated application.
