@@ -1,5 +1,5 @@
 import { finish } from '../../course/prove/prove.ts';
-import { createLab, runCommand } from '../../lab/index.ts';
+import { advanceTo, createLab, runCommand } from '../../lab/index.ts';
 import { recordLesson, recordOutputs, type Recordings } from '../../lessons/run/outputs.ts';
 import type { Lesson } from '../../lessons/model/schema.ts';
 import type { RecordedStep } from '../../ui/lab/recorded-steps.ts';
@@ -27,4 +27,14 @@ export const clusterOf: LabRecordings['clusterOf'] = async ({ header, setup = []
     if (input.type === 'exec') await runCommand(lab, input.host, input.command);
     else lab.input(input);
   return lab.view();
+};
+
+export const startOf: LabRecordings['startOf'] = async ({ header, lines, now }) => {
+  const lab = createLab(header, { publishes: false });
+  const recorder = new StepRecorder();
+  lab.replay(lines);
+  await advanceTo(lab, now);
+  const view = lab.view();
+  recorder.noteView(view);
+  return recorder.take(view, lab);
 };

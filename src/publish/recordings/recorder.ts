@@ -11,7 +11,7 @@ import { embeddableIn } from '../../lessons/model/embeddable.ts';
 import type { Lesson } from '../../lessons/model/schema.ts';
 import type { LabRecordings } from '../../ui/render/site.ts';
 import { ExperimentRecorder } from './experiment-recorder.ts';
-import { clusterOf, record, type SiteRecordings } from './record.ts';
+import { clusterOf, record, startOf, type SiteRecordings } from './record.ts';
 
 /** Whether a value is a `Text`. Words have no effect on a lab. */
 const isText = (value: unknown): boolean => typeof value === 'object' && value !== null && 'ko' in value;
@@ -62,6 +62,7 @@ export class Recorder {
       stepsOf: async (id) => (await get(id)).steps,
       runsOf: (spec) => this.#experiments.runsOf(spec, this.#folderOf(lessons.get(spec.lesson)!)),
       clusterOf,
+      startOf,
     };
   }
 

@@ -19,13 +19,17 @@ export class StepRecorder implements LabObserver {
       for (const { name } of Object.values(swarm?.services ?? {})) this.#services.add(name);
   }
 
-  noteStep(step: Step, view: View, { cluster }: Lab): void {
-    const diagram = step.diagram ?? usualDiagram(view);
+  noteStep(step: Step, view: View, lab: Lab): void {
+    this.steps.set(step.id, this.take(view, lab, step.diagram));
+  }
+
+  /** The recording of the present moment. */
+  take(view: View, { cluster }: Lab, diagram = usualDiagram(view)): RecordedStep {
     // The lab and its history go on changing.
     const extras = structuredClone({
       details: readDetails(cluster, diagram),
       ...(diagram === 'history' && { history: this.#history }),
     });
-    this.steps.set(step.id, { diagram, view, services: [...this.#services], ...extras });
+    return { diagram, view, services: [...this.#services], ...extras };
   }
 }

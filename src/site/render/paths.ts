@@ -1,3 +1,4 @@
+import { recordedAs, recordedStarts } from '../../features/playground/model/recorded-starts.ts';
 import { locales } from '../../ui/words/index.ts';
 import { kitPages, planPages } from './built-in-pages.ts';
 import { embeddableIn } from '../../lessons/model/embeddable.ts';
@@ -30,6 +31,8 @@ export function pathsOf(site: Site): string[] {
   const recorded = embeddable.flatMap((lesson) =>
     lesson.steps.flatMap(({ id }) => (hasRecording(lesson, id) ? `${site.recordedFolder(lesson.id)}${id}.json` : [])),
   );
+  const starts = site.edition(site.languages[0]!).pages.has(recordedAs) ? recordedStarts(site.source.course) : [];
+  recorded.push(...starts.map((name) => `${site.recordedFolder(recordedAs)}${name}.json`));
   const manual = site.source.manual?.pages.map(({ name }) => manualPath(name)) ?? [];
   return ['/', '/404', ...pages, ...manual, ...embedded, ...previews, ...recorded];
 }

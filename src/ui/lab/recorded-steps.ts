@@ -3,7 +3,7 @@ import type { Still } from '../../lab/index.ts';
 import type { Lesson } from '../../lessons/model/schema.ts';
 import { startsWithSetUp } from './start/starts-with-set-up.ts';
 
-/** A step's diagram at its beginning, as the site's build has recorded it. */
+/** The diagram with which a step or one of the playground's labs begins, as the site's build has recorded it. */
 export interface RecordedStep extends Still {
   /** The names of all services so far, in the order that gives them their colours. Some may be gone. */
   readonly services: readonly string[];

@@ -1,3 +1,4 @@
+import type { SavedLab } from '../../client/storage/saved-lab.ts';
 import type { Course } from '../../course/index.ts';
 import type { View } from '../../lab/index.ts';
 import type { CombinationRun, ExperimentSpec } from '../../lessons/experiments/types.ts';
@@ -22,6 +23,8 @@ export interface LabRecordings {
   runsOf(spec: ExperimentSpec): Promise<{ readonly runs: readonly CombinationRun[]; readonly revision: string }>;
   /** The cluster of a lab without a lesson, after its set-up. */
   clusterOf(lab: Pick<PageLab, 'header' | 'setup'>): Promise<View>;
+  /** The diagram of a lab that starts from a script, at the script's end. */
+  startOf(start: SavedLab): Promise<RecordedStep>;
 }
 
 /** Everything from which a site is rendered. */
@@ -98,7 +101,7 @@ export class Site {
     return `/lessons/${language}/${id === undefined ? '' : `${id}.json`}${lessonsVersion ? `?v=${lessonsVersion}` : ''}`;
   }
 
-  /** The folder with a file for each of a lesson's recorded steps. */
+  /** The folder with a file for each of a lesson's recorded steps, or of the playground's recorded starts. */
   recordedFolder(lesson: string): string {
     return `/recorded/${this.source.recordedVersion ?? 'latest'}/${lesson}/`;
   }

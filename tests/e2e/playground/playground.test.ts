@@ -59,6 +59,19 @@ test('a lab of one’s own has a name, and is found again after a reload, Back, 
   await expect(page.getByRole('heading', { name: w.savedLabs })).toBeHidden();
 });
 
+test('the example is drawn and takes typing before its emulator has arrived', async ({ page }) => {
+  let release = (): void => undefined;
+  const released = new Promise<void>((resolve) => (release = resolve));
+  await page.context().route('**/emulator-*.js', (route) => released.then(() => route.continue()));
+  await page.goto('/en/lab/', { waitUntil: 'commit' });
+  await expect(page.locator('.diagram[data-diagram="replicas"]')).toContainText('shop_web');
+  await page.locator('#screens').click();
+  await page.keyboard.type('echo $((6 * 7))\n');
+  await expect(page.locator('.preparing .keys')).toContainText('echo');
+  release();
+  await expect.poll(() => new HostTerminal(page, 'swarm-manager').text()).toMatch(/^42$/m);
+});
+
 test(
   'the example runs on arrival, and gets another host and an image of one’s own',
   { tag: '@full' },

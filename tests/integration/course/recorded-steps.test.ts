@@ -2,13 +2,15 @@
 import { afterAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { LabStore } from '../../../src/client/storage/lab-store.ts';
 import { MemoryBackend } from '../../../src/client/storage/memory.ts';
+import type { SavedLab } from '../../../src/client/storage/saved-lab.ts';
+import { labWith } from '../../../src/features/playground/model/new-lab.ts';
 import type { LabPort, ToLab, View } from '../../../src/lab/index.ts';
 import type { Lesson, Step } from '../../../src/lessons/index.ts';
 import { headerFor } from '../../../src/lessons/model/starts.ts';
-import { record } from '../../../src/publish/recordings/record.ts';
+import { record, startOf } from '../../../src/publish/recordings/record.ts';
 import { LabPage } from '../../../src/ui/lab/lab-page.ts';
 import type { RecordedStep } from '../../../src/ui/lab/recorded-steps.ts';
-import { showRecordedSteps } from '../../../src/ui/lab/start/show-recorded-steps.ts';
+import { showRecordedStart, showRecordedSteps } from '../../../src/ui/lab/start/show-recorded-steps.ts';
 import { connect, eventually, stopEmulator } from '../../support/lesson-page/page.ts';
 import { textScreen } from '../../support/lesson-page/screen.ts';
 
@@ -55,6 +57,7 @@ async function open(
   {
     store = new LabStore(new MemoryBackend()),
     isFirstVisit = true,
+    start = undefined as SavedLab | undefined,
     load = (name: string): Promise<RecordedStep | undefined> => Promise.resolve(fileOf(name)),
   } = {},
 ): Promise<Opened> {
@@ -63,13 +66,14 @@ async function open(
   const gated: LabPort = { ...port, post: (message) => (held ? void held.push(message) : port.post(message)) };
   const page = new LabPage({
     ...{ locale: 'en', header: headerFor(lesson), name: lesson.id, connect: () => gated, store },
-    lesson: { content: lesson, first: { id, from: 'link' } },
+    ...(start ? { start, header: start.header } : { lesson: { content: lesson, first: { id, from: 'link' } } }),
   });
   const asked: string[] = [];
   showRecordedSteps(page, (name) => {
     asked.push(name);
     return load(name);
   });
+  if (start) showRecordedStart(page, () => load(id));
   page.terminals.attach(page.terminals.active, textScreen());
   onTestFinished(() => page.lab.close());
   await page.open({ isFirstVisit });
@@ -154,4 +158,28 @@ test.each([
   await store.update((labs) => labs.put(lesson.id, { ...saved, picture: undefined }));
   const { page } = await open('second', { store, isFirstVisit });
   expect([page.lab.phase.is, page.drawn.view]).toEqual(['replaying', undefined]);
+});
+
+test('a lab that starts from a script is drawn before it has started, and runs what was typed meanwhile', async () => {
+  const { topology } = headerFor(lesson);
+  const start = labWith(topology, [{ type: 'exec', id: 'app', host: 'swarm-manager', command: create('web') }], 15);
+  const picture = await startOf(start);
+  const load = () => Promise.resolve(picture);
+  const { page, arrive } = await open('start', { start, load });
+  await eventually(() => expect(page.drawn.isRecorded).toBe(true));
+  const drawnAtFirst = page.drawn.view!.swarm!.tasks;
+  let arrivedWith: unknown;
+  page.lab.run!.on('ready', () => (arrivedWith = page.drawn.view!.swarm!.tasks));
+  page.terminals.type(page.terminals.active, 'docker service rm web\r');
+  await arrive();
+  expect(arrivedWith).toEqual(drawnAtFirst);
+  await eventually(() => expect(servicesIn(page.lab.run?.view)).toEqual([]));
+
+  await page.lab.save();
+  page.lab.close();
+  const { page: again } = await open('start', { start, load, store: page.store, isFirstVisit: false });
+  await load();
+  expect([again.lab.phase.is, again.drawn.isRecorded]).toEqual(['replaying', false]);
+  again.lab.restart();
+  await eventually(() => expect(servicesIn(again.drawn.view)).toEqual(['web']));
 });

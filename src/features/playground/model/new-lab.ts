@@ -108,6 +108,10 @@ export type StartingPoint = keyof typeof startingPoints | typeof courseLabName;
 export const isStartingPoint = (name: string): name is StartingPoint =>
   name === courseLabName || Object.hasOwn(startingPoints, name);
 
+/** The lab that the playground opens with. */
+export const exampleOf = (course: CourseLab | undefined): StartingPoint =>
+  course?.isStartingPoint ? courseLabName : 'example-shop';
+
 /** Commands write a course's files, because a `file.write` would count as the learner's work, which Undo takes back. */
 export function courseFiles({ files, start }: CourseLab): Input[] {
   return fileWrites(files, hostNames(start)).map(({ host, path, content }, i) => ({

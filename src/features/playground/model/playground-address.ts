@@ -16,12 +16,12 @@ import {
 import {
   courseFiles,
   courseLabName,
+  exampleOf,
   isStartingPoint,
   labWith,
   stackLab,
   startingPoints,
   inCourse,
-  type StartingPoint,
 } from './new-lab.ts';
 import { readFragment } from '../../../ui/lab/start/class-link.ts';
 
@@ -37,6 +37,10 @@ export interface PlaygroundLab {
   readonly setup?: readonly Input[];
   /** Its name among the user's labs. Labs from links have none until the user saves them. */
   readonly name?: string;
+  /** Whether it has the start that Swarmbox gives this name, rather than one of the user's. */
+  readonly isBuiltIn?: boolean;
+  /** Whether storage was found to have no work in it. */
+  readonly isFirstVisit?: boolean;
   /** The name that its link gave it. */
   readonly title?: string | undefined;
   /** The results that its link came with. */
@@ -86,11 +90,15 @@ export async function destinationOf(
   store: LabStore,
   course?: CourseLab,
 ): Promise<Destination> {
-  const example: StartingPoint = course?.isStartingPoint ? courseLabName : 'example-shop';
+  const example = exampleOf(course);
   const named = async (name: string): Promise<PlaygroundLab | undefined> => {
     const builtIn = builtInStart(name, course);
-    const start = await new NamedLabs(store).startOf(name, builtIn).catch(() => builtIn);
-    return start && { key: namedLabKey(name), header: start.header, start, name };
+    const key = namedLabKey(name);
+    const [start, saved] = await Promise.all([
+      new NamedLabs(store).startOf(name, builtIn).catch(() => builtIn),
+      store.load(key).catch(() => undefined),
+    ]);
+    return start && { key, header: start.header, start, name, isBuiltIn: start === builtIn, isFirstVisit: !saved };
   };
   const fallBack = async (problem: AddressProblem): Promise<Destination> => ({ lab: (await named(example))!, problem });
 

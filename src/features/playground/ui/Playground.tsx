@@ -17,10 +17,12 @@ interface Props {
   keywords: string | undefined;
   offersImport: boolean;
   rehearsalPage: string | undefined;
+  recorded: readonly string[];
 }
 
 /** The page for labs without a lesson. It opens the lab that the address names, or shows a link's content first. */
-export default function Playground({ locale, courseLab, keywords, offersImport, rehearsalPage }: Props): JSX.Element {
+export default function Playground(props: Props): JSX.Element {
+  const { locale, courseLab, keywords, offersImport, rehearsalPage, recorded } = props;
   const w = playgroundWords[locale];
   const [destination, setDestination] = useState<Destination>();
   useEffect(() => {
@@ -56,5 +58,5 @@ export default function Playground({ locale, courseLab, keywords, offersImport, 
     );
   const { lab, preview, problem } = destination;
   if (preview) return <LinkPreview {...{ locale, lab }} content={preview} onOpen={() => setDestination({ lab })} />;
-  return <Workbench {...{ locale, lab, problem, courseLab, offersImport, rehearsalPage }} />;
+  return <Workbench {...{ locale, lab, problem, courseLab, offersImport, rehearsalPage, recorded }} />;
 }

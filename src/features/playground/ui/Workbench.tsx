@@ -10,13 +10,15 @@ import { LabContext } from '../../../ui/lab/context.tsx';
 import { keepAboveKeyboard } from '../../../ui/lab/keyboard-room.ts';
 import { LiveRegion } from '../../../ui/lab/accessibility/LiveRegion.tsx';
 import { PhoneBar } from '../../../ui/lab/PhoneBar.tsx';
-import { createSitePage, startSitePage } from '../../../ui/lab/start/site-page.ts';
+import { endStartWhenShown } from '../../../ui/lab/start/end-start.ts';
+import { connectSitePage } from '../../../ui/lab/start/site-page.ts';
 import { Splitter } from '../../../ui/controls/Splitter.tsx';
 import { Tip } from '../../../ui/lab/terminal/notices/Tip.tsx';
 import { TimeBar } from '../../../ui/lab/time/TimeBar.tsx';
 import { ShareLab } from '../../../ui/sharing/ShareLab.tsx';
 import { asksForImport } from './address.ts';
 import { followOtherTabs } from './follow-other-tabs.ts';
+import { openPlaygroundLab } from './open-lab.ts';
 import { RehearseLink } from './RehearseLink.tsx';
 import { SidePanel } from './SidePanel.tsx';
 import { SuggestedCommands } from './SuggestedCommands.tsx';
@@ -31,23 +33,27 @@ interface Props {
   courseLab: CourseLab | undefined;
   offersImport: boolean;
   rehearsalPage: string | undefined;
+  /** The starting points that have a recording. */
+  recorded: readonly string[];
 }
 
 /** A running lab in a lesson's layout, with the side panel in place of the text. */
-export function Workbench({ locale, lab, problem, courseLab, offersImport, rehearsalPage }: Props): JSX.Element {
-  const { key, header, start, setup = [] } = lab;
-  const [page] = useState(() => createSitePage({ locale, name: key, header, start, setup }));
+export function Workbench(props: Props): JSX.Element {
+  const { locale, lab, problem, courseLab, offersImport, rehearsalPage, recorded } = props;
+  const isRecorded = lab.isBuiltIn === true && recorded.includes(lab.name!);
+  const [page] = useState(() => openPlaygroundLab(lab, locale, isRecorded));
   const [newName, setNewName] = useState<string>();
   useLayoutEffect(() => followOtherTabs(page.lab, setNewName), [page]);
   const current = newName === undefined ? lab : { ...lab, name: newName };
   const { t } = page;
   const w = playgroundWords[locale];
-  const app = sampleAppIn(start?.lines ?? []);
+  const app = sampleAppIn(lab.start?.lines ?? []);
   useLayoutEffect(() => {
     page.layout.showView(problem || asksForImport() ? 'text' : 'lab');
-    startSitePage(page);
+    connectSitePage(page);
+    endStartWhenShown(page, document.querySelector<HTMLElement>('.screen')!, isRecorded);
     if (navigator.maxTouchPoints > 0) keepAboveKeyboard();
-  }, [page, problem]);
+  }, [page, problem, isRecorded]);
   useLayoutEffect(() => {
     page.fileAction.value = ({ path, text }) =>
       fileKind(text) === 'stack' ? (

@@ -16,7 +16,7 @@ import { markStepSections } from '../../lesson/steps/step-sections.ts';
 import { startStepPanes } from '../../lesson/steps/step-panes.ts';
 import { startRecallTicks } from '../../lesson/recall/ticks.ts';
 import { keepAboveKeyboard } from '../keyboard-room.ts';
-import { createSitePage, startSitePage } from './site-page.ts';
+import { connectSitePage, createSitePage } from './site-page.ts';
 import { showScreen } from '../terminal/screen/screens.ts';
 
 /** A lesson, with its own store if it must not be saved in the browser. */
@@ -40,7 +40,8 @@ export async function boot(): Promise<void> {
   });
   if (!lesson) rememberHomeLab(page);
   const isRecorded = seed === undefined && files.length === 0 && startRecordings(page);
-  startSitePage(page);
+  void page.open({ isFirstVisit: page.lesson?.progress.isFirstVisit ?? false });
+  connectSitePage(page);
   const frame = document.querySelector<HTMLElement>('.screen')!;
   showScreen(page, frame);
   endStartWhenShown(page, frame, isRecorded);

@@ -9,7 +9,7 @@ export const endStart = (): void => document.documentElement.classList.remove('s
 /**
  * Ends the start as soon as the page has painted what it can show first: the prompt, or else a recorded step.
  * @param frame of the first terminal
- * @param isRecorded whether a new lab would begin with a recording of the step
+ * @param isRecorded whether a new lab would begin with a recording
  */
 export function endStartWhenShown({ lab, lesson }: LabPage, frame: HTMLElement, isRecorded: boolean): void {
   const isPrepared = !lesson || lesson.lesson.steps[0]?.id !== lesson.shownStep || startsWithSetUp(lesson.lesson);
@@ -17,7 +17,8 @@ export function endStartWhenShown({ lab, lesson }: LabPage, frame: HTMLElement, 
   if (isRecorded && pane?.clientHeight && lab.hosts.length <= mostPanels) {
     document.documentElement.classList.add('picturing');
     effect(() => {
-      if (lab.phase.is !== 'opening' && lab.phase.is !== 'preparing') endStart();
+      const isOnTheWay = lab.isReplaying ? !lab.run?.hasWork : ['opening', 'preparing'].includes(lab.phase.is);
+      if (!isOnTheWay) endStart();
     });
     return endStartOnce(pane, () => pane.querySelector('[data-diagram]') !== null);
   }

@@ -1,6 +1,6 @@
 import type { RecordedStep } from '../recorded-steps.ts';
 
-/** The address of the folder with the recorded steps of the page's lesson, if it has any. */
+/** The address of the folder with the page's recorded steps, if it has any. */
 export const recordedFolder = (): string | undefined =>
   document.querySelector<HTMLLinkElement>('link[rel="swarmbox-recorded"]')?.href;
 

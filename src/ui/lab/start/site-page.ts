@@ -50,9 +50,8 @@ export function createSitePage(options: SiteLab): LabPage {
   return page;
 }
 
-/** Opens a page's lab once its elements exist. Features find it through `currentPage`. */
-export function startSitePage(page: LabPage): void {
-  void page.open({ isFirstVisit: page.lesson?.progress.isFirstVisit ?? false });
+/** Connects an open lab with its page, once the elements exist. Features find it through `currentPage`. */
+export function connectSitePage(page: LabPage): void {
   connectPage(page);
   handleSkipLinks(page);
   publishPage(page);
