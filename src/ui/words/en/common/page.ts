@@ -7,6 +7,7 @@ export const page = {
   toOtherLabel: 'Switch to Korean: 한국어',
   search: 'Search',
   close: 'Close',
+  cancel: 'Cancel',
   theme: 'Light or dark theme',
   skipText: 'Skip to the lesson text',
   skipTerminal: 'Skip to the terminal',

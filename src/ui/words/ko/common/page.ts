@@ -9,6 +9,7 @@ export const page: typeof en.page = {
   toOtherLabel: '영어로 보기: English',
   search: '검색',
   close: '닫기',
+  cancel: '취소',
   theme: '밝은 화면/어두운 화면',
   skipText: '설명으로 바로가기',
   skipTerminal: '터미널로 바로가기',
