@@ -7,6 +7,7 @@ import { fill } from '../../../ui/words/index.ts';
 import { incidentWords } from '../words/index.ts';
 import { Icon } from '../../../ui/controls/icons.tsx';
 import { useLab } from '../../../ui/lab/context.tsx';
+import { Progress } from '../../../ui/controls/Progress.tsx';
 import { richText } from '../../../ui/controls/RichText.tsx';
 import { TrafficGraph } from './TrafficGraph.tsx';
 import { WhyButton } from '../../../ui/lab/why/WhyButton.tsx';
@@ -93,6 +94,18 @@ export function RecentFailures({ attempt }: { attempt: IncidentAttempt }): JSX.E
   return <b class={`failure-rate ${share > 0 ? 'failing' : 'healthy'}`}>{percent(share)}%</b>;
 }
 
+/** There are no requests to count until the lab is set up. It's redrawn for each of the set-up's commands. */
+function Summary({ attempt }: { attempt: IncidentAttempt }): JSX.Element {
+  const { locale, t } = useLab();
+  const share = attempt.setUpShare;
+  if (share !== undefined) return <Progress {...{ locale, share }} label={t.preparing} />;
+  return (
+    <>
+      <RecentFailures attempt={attempt} /> <span class="aside">{incidentWords[locale].traffic.recently}</span>
+    </>
+  );
+}
+
 function Traffic({ attempt, legend }: { attempt: IncidentAttempt; legend: readonly MarkerKind[] }): JSX.Element {
   const { locale, why } = useLab();
   const w = incidentWords[locale].traffic;
@@ -101,7 +114,7 @@ function Traffic({ attempt, legend }: { attempt: IncidentAttempt; legend: readon
     <section class="box">
       <header>
         <h2 class="grow">{w.title}</h2>
-        <RecentFailures attempt={attempt} /> <span class="aside">{w.recently}</span>
+        <Summary attempt={attempt} />
       </header>
       <TrafficGraph
         {...{ locale, legend }}

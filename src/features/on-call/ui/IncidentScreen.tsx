@@ -111,6 +111,7 @@ export default function IncidentScreen({ locale, id, store, lessons, lessonTitle
     <IncidentWorkbench
       {...{ locale, incident, store }}
       hints
+      isFirstVisit={!played.has(id)}
       onOpen={follow}
       onResult={record}
       onEnd={() => go({ isReview: true })}

@@ -24,6 +24,8 @@ interface Props {
   /** The name under which the lab is saved. By default it's the ID of the incident's lesson. */
   name?: string;
   canStartOver?: boolean;
+  /** Whether no saved lab is expected. One that turns up is still opened. */
+  isFirstVisit?: boolean;
   /** Replace the line above the title, "See the review" and "Give up and see the review". */
   labels?: { readonly eyebrow?: string; readonly onward?: string; readonly giveUp?: string };
   /** Called once the lab is opening, for code that follows it. May return a function that is called when it closes. */
@@ -36,8 +38,16 @@ interface Props {
 
 /** An incident to work on. It runs one lab from mounting to unmounting, so each incident needs a `key` of its own. */
 export function IncidentWorkbench(props: Props): JSX.Element {
-  const { locale, incident, hints, store, name = incident.lesson.id, canStartOver = true } = props;
-  const { page, attempt } = useIncidentLab(incident, { locale, name, store });
+  const {
+    locale,
+    incident,
+    hints,
+    store,
+    name = incident.lesson.id,
+    canStartOver = true,
+    isFirstVisit = false,
+  } = props;
+  const { page, attempt } = useIncidentLab(incident, { locale, name, store, isFirstVisit });
   useClosedMap(page, attempt, hints);
   const { goal } = incidentWords[locale];
   const labels = { onward: goal.review, giveUp: goal.giveUp, ...props.labels };

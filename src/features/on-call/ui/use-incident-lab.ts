@@ -13,13 +13,19 @@ import { connectWorker, markPrompt } from '../../../ui/lab/start/site-page.ts';
 import { handleSkipLinks } from '../../../ui/lab/accessibility/skip-links.ts';
 import { incidentCapabilities, reviewCapabilities } from './capabilities.ts';
 
-type Options = Pick<LabPageOptions, 'locale' | 'name' | 'store' | 'start' | 'startAt'>;
+type Options = Pick<LabPageOptions, 'locale' | 'name' | 'store' | 'start' | 'startAt'> & {
+  /** Whether no saved lab is expected, so that the set-up needn't wait for storage. */
+  readonly isFirstVisit?: boolean;
+};
 
 /**
  * Runs an incident's lab for as long as the component is mounted. The arguments are read once, so give the component a
  * `key` that changes with them.
  */
-export function useIncidentLab(incident: Incident, options: Options): { page: LabPage; attempt: IncidentAttempt } {
+export function useIncidentLab(
+  incident: Incident,
+  { isFirstVisit = false, ...options }: Options,
+): { page: LabPage; attempt: IncidentAttempt } {
   const [{ page, attempt, tabs }] = useState(() => {
     // A lab with a given start is a copy, which other tabs needn't hear of.
     const tabs = options.start ? undefined : tabChannel();
@@ -33,14 +39,16 @@ export function useIncidentLab(incident: Incident, options: Options): { page: La
       // An incident's progress is in its script.
       progress: new ProgressStore(new MemoryBackend().values),
     });
-    return { page, attempt: new IncidentAttempt(incident, page.lab), tabs };
+    const attempt = new IncidentAttempt(incident, page.lab);
+    // The worker boots the hosts while the page renders.
+    void page.open({ isFirstVisit });
+    return { page, attempt, tabs };
   });
   useLayoutEffect(() => {
     const mounted = new AbortController();
     const until = { signal: mounted.signal };
     const { lab, layout, terminals } = page;
     layout.showView('text');
-    void page.open();
     connectPage(page, until);
     publishPage(page);
     markPrompt(page);

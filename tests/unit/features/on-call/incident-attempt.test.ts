@@ -1,12 +1,13 @@
 // @module-tag slow
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, expect, onTestFinished, test } from 'vitest';
+import { LabController } from '../../../../src/client/controller.ts';
 import type { LabStore } from '../../../../src/client/storage/lab-store.ts';
 import { incidentStep, type Fault, type Incident } from '../../../../src/features/on-call/model/incident.ts';
 import { runningTasks } from '../../../../src/lessons/checks/shared/lookup.ts';
 import { stateless } from '../../../../src/lessons/checks/predicate.ts';
 import { IncidentHints } from '../../../../src/features/on-call/ui/state/incident-hints.ts';
 import { IncidentAttempt } from '../../../../src/features/on-call/ui/state/incident.ts';
-import { eventually, Page, stopEmulator } from '../../../support/lesson-page/page.ts';
+import { connect, eventually, Page, stopEmulator } from '../../../support/lesson-page/page.ts';
 
 afterAll(stopEmulator);
 
@@ -71,6 +72,22 @@ test('the prompt is there before the clock starts, which it does with the first 
   expect([attempt.status, attempt.elapsed, page.lab.time.rate]).toEqual(['ready', 0, 0]);
   page.terminals.type(host, 'd');
   await eventually(() => expect([attempt.status, page.lab.time.rate]).toEqual(['working', 1]));
+});
+
+test('a saved lab that turns up after a new one has begun keeps its clock running', async () => {
+  const first = await open();
+  first.page.terminals.type(host, 'd');
+  await eventually(() => expect(first.attempt.status).toBe('working'));
+  await first.page.leave();
+
+  const { store } = first.page;
+  const lab = new LabController({ header: first.page.lab.header, name: incident.lesson.id, connect, store });
+  onTestFinished(() => lab.close());
+  const attempt = new IncidentAttempt(incident, lab);
+  const opening = lab.open({ isFirstVisit: true });
+  expect(attempt.setUpShare).toBe(0);
+  await opening;
+  expect([attempt.setUpShare, lab.time.isPaused]).toEqual([undefined, false]);
 });
 
 test('waiting adds exactly 30 seconds to a paused clock, each time', async () => {

@@ -46,6 +46,7 @@ export class IncidentAttempt {
   readonly #traffic = signal<TrafficView | undefined>(undefined);
   readonly #ended = signal<EndedIncident | undefined>(undefined);
   readonly #hasStarted = signal(false);
+  readonly #lineCount = signal(0);
   readonly #status = computed((): IncidentStatus => {
     if (this.ended) return this.ended.resolved ? 'resolved' : 'gave up';
     if (!this.#lab.isReady) return 'opening';
@@ -58,6 +59,7 @@ export class IncidentAttempt {
   });
   /** The latest time that the lab was asked to run to. */
   #target: Micros = 0;
+  #origin: LabRun['origin'] | undefined;
   /** The hints of this page's unfinished attempts, in case storage has refused their labs. */
   readonly #abandoned = new Set<string>();
 
@@ -70,6 +72,13 @@ export class IncidentAttempt {
 
   get status(): IncidentStatus {
     return this.#status.value;
+  }
+
+  /** How much of a new lab's set-up is done, from 0 to 1; undefined at any other time. Each of its actions is one line. */
+  get setUpShare(): number | undefined {
+    if (this.#lab.phase.is !== 'preparing') return undefined;
+    const { setup = [], steps } = this.incident.lesson;
+    return Math.min(1, this.#lineCount.value / (setup.length + (steps[0]?.setup?.length ?? 0) + 1));
   }
 
   /** What the learner has done so far, including the hints that they have opened. */
@@ -161,13 +170,17 @@ export class IncidentAttempt {
   #follow(run: LabRun): void {
     const lab = this.#lab;
     const log = new ActivityLog(this.incident.faults);
+    // A saved lab may turn up after a new one has begun, whose pause must not stop its clock.
+    const wasWaiting = this.#origin === 'new' && !this.#hasStarted.peek();
+    this.#origin = run.origin;
     this.#target = 0;
     if (this.#ended.peek()) this.#abandoned.clear();
     batch(() => {
       this.#record.value = log.record;
+      this.#lineCount.value = 0;
       this.#traffic.value = this.#ended.value = undefined;
       this.#hasStarted.value = run.origin !== 'new';
-      if (run.origin === 'new') lab.time.setPaused(true);
+      if (run.origin === 'new' || wasWaiting) lab.time.setPaused(run.origin === 'new');
     });
     run.on('message', (message) => {
       log.receive(message);
@@ -175,7 +188,7 @@ export class IncidentAttempt {
     });
     run.on('line', (line) => {
       if (line.input.type === 'mark' && isByLearner(line)) this.#abandoned.add(line.input.name);
-      if (!lab.isReady) return;
+      if (!lab.isReady) return void (this.#lineCount.value = run.lines.length);
       if (isByLearner(line)) this.start();
       else if (line.input.type === 'terminal.open' && lab.time.isPaused) this.#advanceTo(line.at + promptTime);
     });

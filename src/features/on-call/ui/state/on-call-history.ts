@@ -80,6 +80,15 @@ export class OnCallHistory {
     }
   }
 
+  /** Whether an attempt at the incident has ever begun. False if storage is blocked. */
+  has(id: IncidentId): boolean {
+    try {
+      return this.#resultKeys().has(formatIncidentId(id));
+    } catch {
+      return false;
+    }
+  }
+
   /** Records that an attempt is under way, unless one already is. Returns false if storage is blocked or full. */
   begin(id: IncidentId, now: Date): boolean {
     return this.#change(id, (name, keys) => {
