@@ -169,6 +169,11 @@ export class LabRun {
     return (await this.#ask({ type: 'experiment', id: this.#questionId(), claim, at }, 'experiment.done'))?.experiments;
   }
 
+  /** Ends the work on all questions and tests of "Why?". */
+  stopExplaining(): void {
+    this.#post({ type: 'explain.stop' });
+  }
+
   /** Negative, so that it can't clash with the IDs of `WhyQuestions`. */
   #questionId(): number {
     return -++this.#probeCount;

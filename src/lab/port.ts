@@ -333,11 +333,13 @@ export type ToLab =
   | { type: 'experiment'; id: number; claim: Claim; at?: ScriptMoment }
   /** Says which diagram the page shows, if any. The lab then sends its `details`, in this run and in later ones. */
   | { type: 'watch'; diagram: DiagramName | undefined }
+  /** Gives up all questions and experiments that are under way. They are answered as if they had failed. */
+  | { type: 'explain.stop' }
   /** Requests a diagram at an earlier moment; answered by `still`. */
   | { type: 'still.get'; id: number; diagram: DiagramName; at: Micros }
   /**
    * Requests the next part of a recording of the drill that a script ends with; answered by `recording`. The first part
-   * reaches to `start.until`. Use the same `id` for all parts, and wait for each. After a `drill.request` or in a new run,
+   * with a view reaches to `start.until`. Use the same `id` for all parts, and wait for each. After a `drill.request` or in a new run,
    * the recording starts over. It needs no lab.
    */
   | { type: 'recording.get'; id: number; start: ScriptMoment }
@@ -396,6 +398,8 @@ export type FromLab =
   | { type: 'drill.done'; result: ProbeResult | undefined }
   /** Undefined: the explanation could not be worked out. */
   | { type: 'explain.done'; id: number; chain: Chain | undefined }
+  /** How much of its way the copy that answers a question has replayed, from 0 to 1. Sent for each percent. */
+  | { type: 'explain.progress'; share: number }
   | { type: 'experiment.done'; id: number; experiments: readonly Counterfactual[] | undefined }
   /** What the watched diagram needs besides the view: see `details`. Sent when it has changed, at most once a slice. */
   | { type: 'details'; diagram: DiagramName; details: object }

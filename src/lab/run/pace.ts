@@ -106,6 +106,7 @@ export const probeInSlices = (
 export async function inSlices<Result>(
   start: (shouldPause: () => boolean) => Promise<CopyWork<Result>>,
   isWanted: () => boolean,
+  onPause?: (copy: Lab) => void,
 ): Promise<Result | undefined> {
   try {
     let began = 0;
@@ -116,6 +117,7 @@ export async function inSlices<Result>(
       began = performance.now();
       const next = work.next();
       if (next.done) return next.value;
+      onPause?.(next.value);
       await settleHolds(next.value);
       await pause;
     }

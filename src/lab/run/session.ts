@@ -169,6 +169,9 @@ export class LabSession {
         if (lab) this.#answer(lab, message);
         return;
       }
+      case 'explain.stop':
+        for (const questions of Object.values(this.#questions)) questions.stop();
+        return;
       case 'recording.get': {
         const run = this.#run;
         void this.#watched.nextPart(message.id, message.start).then((part) => {
@@ -202,7 +205,9 @@ export class LabSession {
     const { id } = message;
     const send = (answer: FromLab): void => void (isWanted() && this.#send(answer));
     if (message.type === 'explain')
-      void questions.ask(message.question, isWanted).then((chain) => send({ type: 'explain.done', id, chain }));
+      void questions
+        .ask(message.question, isWanted, (share) => send({ type: 'explain.progress', share }))
+        .then((chain) => send({ type: 'explain.done', id, chain }));
     else
       void questions
         .test(message.claim, isWanted)
