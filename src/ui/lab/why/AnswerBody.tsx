@@ -4,6 +4,7 @@ import type { Chain } from '../../../lab/why/types.ts';
 import type { Explanation } from '../../../why/types.ts';
 import { whyWords } from '../../words/sections/why.ts';
 import { useStage } from '../context.tsx';
+import { Progress } from '../../controls/Progress.tsx';
 import { siteRoot } from '../environment.ts';
 import { Counterfactuals, type TestClaim } from './Counterfactuals.tsx';
 import { EventChain, type ChainTimes } from './EventChain.tsx';
@@ -17,11 +18,18 @@ const mereOutcomes =
 export const tellsEvents = ({ events }: Explanation): boolean => !events.every(({ kind }) => mereOutcomes.test(kind));
 
 /** What the panel says while it has no answer. */
-export function NoAnswer({ state, askAgain }: { state: 'pending' | 'failed'; askAgain: () => void }): JSX.Element {
-  const w = whyWords[useStage().locale];
+export function NoAnswer(props: {
+  state: 'pending' | 'failed';
+  share: number | undefined;
+  askAgain: () => void;
+}): JSX.Element {
+  const { state, share, askAgain } = props;
+  const { locale } = useStage();
+  const w = whyWords[locale];
   return (
     <div class="why-body">
       <p role="status">{state === 'pending' ? w.working : w.failed}</p>
+      {state === 'pending' && <Progress locale={locale} label={w.working} share={share} />}
       {state === 'failed' && (
         <button type="button" class="btn" onClick={askAgain}>
           {w.askAgain}

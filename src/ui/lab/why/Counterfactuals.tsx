@@ -4,6 +4,7 @@ import type { Chain, Claim, Counterfactual } from '../../../lab/why/types.ts';
 import { describeCounterfactuals } from '../../../why/describe-counterfactuals.ts';
 import { whyWords } from '../../words/sections/why.ts';
 import { useStage } from '../context.tsx';
+import { Progress } from '../../controls/Progress.tsx';
 import { Sentence } from './Sentence.tsx';
 
 /** Resolves to undefined if the test fails. */
@@ -43,6 +44,7 @@ export function Counterfactuals({
           <button type="button" class="btn s" aria-disabled={state === 'running'} onClick={() => void run()}>
             {w.test}
           </button>
+          {state === 'running' && <Progress locale={locale} label={w.experiments.running} />}
         </>
       ) : (
         <ul ref={list} tabIndex={-1}>

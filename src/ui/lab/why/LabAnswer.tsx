@@ -19,7 +19,7 @@ export function LabAnswer(): JSX.Element | null {
   if (!why.inquiry.value) return null;
   const { id, question, answer } = why.inquiry.value;
   if (typeof answer === 'object') return <Explained key={`${id} ${locale}`} chain={answer} question={question} />;
-  return <NoAnswer state={answer} askAgain={() => void why.ask(question)} />;
+  return <NoAnswer state={answer} share={why.progress.share.value} askAgain={() => void why.ask(question)} />;
 }
 
 function Explained({ chain, question }: { chain: Chain; question: WhyQuestion }): JSX.Element {

@@ -13,7 +13,7 @@ export function ReplayAnswer({ why }: { why: ReplayWhy }): JSX.Element | null {
   if (!why.inquiry.value) return null;
   const { id, question, at, answer } = why.inquiry.value;
   if (typeof answer === 'object') return <Explained key={id} why={why} chain={answer} />;
-  return <NoAnswer state={answer} askAgain={() => void why.ask(question, at)} />;
+  return <NoAnswer state={answer} share={why.progress.share.value} askAgain={() => void why.ask(question, at)} />;
 }
 
 function Explained({ why, chain }: { why: ReplayWhy; chain: Chain }): JSX.Element {

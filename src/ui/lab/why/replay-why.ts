@@ -5,6 +5,9 @@ import type { DiagramName, Script } from '../../../lab/index.ts';
 import type { Illustration } from '../../../lab/why/illustration.ts';
 import type { Chain, Claim, Counterfactual, WhyQuestion } from '../../../lab/why/types.ts';
 import type { Player } from '../../player/player.ts';
+import { AnswerProgress, type Explaining } from './answer-progress.ts';
+
+type Emulator = Explaining & Pick<LabRun, 'explainAt' | 'testAt'>;
 
 interface Inquiry {
   /** Counts the questions. */
@@ -29,12 +32,13 @@ export class ReplayWhy {
   readonly player: Player;
   /** Undefined while the panel is closed. */
   readonly inquiry = signal<Inquiry | undefined>(undefined);
+  readonly progress = new AnswerProgress();
   readonly #script: Script;
-  readonly #emulator: () => Pick<LabRun, 'explainAt' | 'testAt'>;
+  readonly #emulator: () => Emulator;
   readonly #event = signal<ShownEvent | undefined>(undefined);
   #count = 0;
 
-  constructor(player: Player, script: Script, emulator: () => Pick<LabRun, 'explainAt' | 'testAt'>) {
+  constructor(player: Player, script: Script, emulator: () => Emulator) {
     this.player = player;
     this.#script = script;
     this.#emulator = emulator;
@@ -54,7 +58,9 @@ export class ReplayWhy {
       this.#event.value = undefined;
       this.inquiry.value = { ...asked, answer: 'pending' };
     });
-    const chain = await this.#emulator().explainAt({ script: this.#script, until: at }, question);
+    const emulator = this.#emulator();
+    this.progress.follow(emulator);
+    const chain = await emulator.explainAt({ script: this.#script, until: at }, question);
     if (this.inquiry.peek()?.id === asked.id) this.inquiry.value = { ...asked, answer: chain ?? 'failed' };
   }
 
@@ -80,6 +86,7 @@ export class ReplayWhy {
   /** From one of the answer's events, the player returns to the moment of the question. */
   close(): void {
     const inquiry = this.inquiry.value;
+    this.progress.stop();
     batch(() => {
       if (inquiry && this.shownEvent) this.player.seek(inquiry.at);
       if (inquiry && this.#event.value) this.player.subject.value = inquiry.subject;

@@ -4,6 +4,7 @@ import type { LessonRunner } from '../../../client/lesson-runner.ts';
 import type { LabRun } from '../../../client/run.ts';
 import type { Timeline } from '../../../client/timeline.ts';
 import type { Chain, WhyQuestion } from '../../../lab/why/types.ts';
+import { AnswerProgress } from './answer-progress.ts';
 
 /**
  * Whether a lab answers "Why?". A lesson does except in its unaided steps, and a challenge only as its last hint. A lab
@@ -28,6 +29,7 @@ export class WhyState {
   readonly inquiry = signal<Inquiry | undefined>(undefined);
   /** The index of the event that the learner is looking at. */
   readonly shownEvent = signal<number | undefined>(undefined);
+  readonly progress = new AnswerProgress();
   readonly isOffered;
   readonly #lab: LabController;
   #count = 0;
@@ -54,6 +56,7 @@ export class WhyState {
 
   async ask(question: WhyQuestion): Promise<void> {
     const id = ++this.#count;
+    this.progress.follow(this.#lab.run);
     this.#show({ id, question, answer: 'pending' });
     const answer = (await this.#lab.why.explain(question)) ?? 'failed';
     if (this.inquiry.peek()?.id === id) this.#show({ id, question, answer });
@@ -71,6 +74,7 @@ export class WhyState {
   }
 
   close(): void {
+    this.progress.stop();
     this.#lab.requests.endVisit();
     this.#show(undefined);
   }
