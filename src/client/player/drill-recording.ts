@@ -14,6 +14,8 @@ export class DrillRecording {
   readonly end: Micros | undefined;
   /** Undefined until it has reached the moment from which it's played. */
   readonly run = signal<RecordedRun | undefined>(undefined);
+  /** Until then, how much of the way there is done, from 0 to 1. Undefined before the emulator's first report. */
+  readonly approach = signal<number | undefined>(undefined);
   readonly hasFailed = signal(false);
   /** The replay may differ from what its sender saw. */
   readonly hasDiverged = signal(false);
@@ -38,6 +40,7 @@ export class DrillRecording {
   }
 
   #add({ content, isLast, hasDiverged }: RecordingPart): void {
+    if ('share' in content) return void (this.approach.value = content.share);
     const unfinished = isLast ? undefined : { expectedEnd: this.end };
     this.run.value = new RecordedRun(
       'view' in content ? content : { ...content, before: this.run.peek()! },

@@ -8,6 +8,8 @@ import type { RecordingPart } from './types.ts';
 
 /** How much each part after the first covers. */
 const partSpan: Micros = 5 * second;
+/** The events after which the way to the recording is reported: a few tenths of a second of work. */
+const approachEvents = 3000;
 
 /**
  * Records the drill that a script ends with, from where its counting begins. What comes before is recorded for History.
@@ -19,6 +21,7 @@ export class DrillRecorder {
   readonly #recorder: RunRecorder;
   /** Where the drill is given up, once it has begun. */
   #limit: { readonly at: Micros; readonly steps: number } | undefined;
+  #isOpen = false;
   #hasDiverged = false;
 
   /** @param lab a new lab with the script's header */
@@ -31,8 +34,14 @@ export class DrillRecorder {
   }
 
   *nextPart(shouldPause: () => boolean): Generator<Lab, RecordingPart> {
-    const from = this.#limit ? undefined : yield* this.#reachOpening(shouldPause);
     const lab = this.#lab;
+    const isFirst = !this.#isOpen;
+    if (isFirst && !(yield* this.#approach(shouldPause))) {
+      const { script, until } = this.#start;
+      const share = Math.min(1, (lab.now - script.header.start) / Math.max(1, until - script.header.start));
+      return { content: { share: Math.max(0, share) }, isLast: false, hasDiverged: this.#hasDiverged };
+    }
+    const from = isFirst ? lab.now : undefined;
     const until = Math.min(from === undefined ? lab.now + partSpan : this.#start.until, this.#limit!.at);
     const stop = (): boolean => this.#isOver || shouldPause();
     while (!this.#isOver && lab.now < until && this.#recorder.advance(until, stop) !== 'reached') yield lab;
@@ -47,16 +56,25 @@ export class DrillRecorder {
     return drill?.view.end !== undefined || cluster.clock.steps > this.#limit!.steps || now >= this.#limit!.at;
   }
 
-  /** Returns the time at which the counting begins, or at which the drill ends without that. */
-  *#reachOpening(shouldPause: () => boolean): Generator<Lab, Micros> {
+  /** Goes some of the way to where the counting begins, or where the drill ends without that. Returns whether it's there. */
+  *#approach(shouldPause: () => boolean): Generator<Lab, boolean> {
     const lab = this.#lab;
-    while (lab.advance(this.#start.script.lines.at(-1)!.at, shouldPause) !== 'reached') yield lab;
-    this.#limit = { at: lab.now + drillBudget.span, steps: lab.cluster.clock.steps + drillBudget.events };
+    const lastEvent = lab.cluster.clock.steps + approachEvents;
+    const isDue = (): boolean => lab.cluster.clock.steps >= lastEvent;
+    const stop = (): boolean => isDue() || shouldPause();
+    while (!this.#limit && lab.advance(this.#start.script.lines.at(-1)!.at, stop) !== 'reached') {
+      yield lab;
+      if (isDue()) return false;
+    }
+    this.#limit ??= { at: lab.now + drillBudget.span, steps: lab.cluster.clock.steps + drillBudget.events };
     const isThere = (): boolean => lab.drill?.view.openedAt !== undefined || this.#isOver;
-    while (lab.advance(this.#limit.at, () => isThere() || shouldPause()) !== 'reached' && !isThere()) yield lab;
+    while (lab.advance(this.#limit.at, () => isThere() || stop()) !== 'reached' && !isThere()) {
+      yield lab;
+      if (isDue()) return false;
+    }
     yield* this.#finishInstant();
     this.#recorder.switchTo(diagramNames);
-    return lab.now;
+    return (this.#isOpen = true);
   }
 
   /** A lab only publishes its view after the last event of an instant. */

@@ -43,9 +43,15 @@ export interface RunRecording {
 /** What a recording goes on with. */
 export type Continuation = Pick<RunRecording, 'until' | 'changes'>;
 
-/** A piece of a recording that is played while it's being made. The first is a recording by itself. */
+/** Nothing to play yet: the script is still being replayed. */
+export interface Approach {
+  /** How much of the time before the recording has passed, from 0 to 1. */
+  readonly share: number;
+}
+
+/** A piece of a recording that is played while it's being made. The first after any `Approach` is a recording by itself. */
 export interface RecordingPart {
-  readonly content: RunRecording | Continuation;
+  readonly content: Approach | RunRecording | Continuation;
   readonly isLast: boolean;
   /** Whether the script has led to another state than when it was written. */
   readonly hasDiverged: boolean;

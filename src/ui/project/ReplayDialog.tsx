@@ -2,6 +2,7 @@ import type { ComponentChildren, JSX } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { DrillRecording } from '../../client/player/drill-recording.ts';
 import { Dialog } from '../controls/Dialog.tsx';
+import { Progress } from '../controls/Progress.tsx';
 import type { LabPage } from '../lab/lab-page.ts';
 import type { Locale } from '../words/index.ts';
 import { commonWords } from '../words/sections/common.ts';
@@ -34,6 +35,7 @@ export function openReplay(props: Props): void {
 function ReplayDialog(props: Props & { onClose: () => void }): JSX.Element {
   const { locale, title, recording, emulator, page, about, outcome, action, onClose } = props;
   const t = commonWords[locale];
+  const { preparingReplay } = projectWords[locale];
   const [attempt, setAttempt] = useState(0);
   const [[isSkipped, setSkipped], [hasEnded, setEnded]] = [useState(false), useState(false)];
   const top = useRef<HTMLDivElement>(null);
@@ -82,7 +84,8 @@ function ReplayDialog(props: Props & { onClose: () => void }): JSX.Element {
         <div class="drill-replay">
           {intro}
           <div class="drill-pending">
-            <p role={hasFailed ? 'alert' : 'status'}>{hasFailed ? t.failed : t.loading}</p>
+            <p role={hasFailed ? 'alert' : 'status'}>{hasFailed ? t.failed : preparingReplay}</p>
+            {!hasFailed && <Progress locale={locale} label={preparingReplay} share={recording.approach.value} />}
             {hasFailed && (
               <div class="row">
                 <button type="button" class="btn" onClick={() => setAttempt(attempt + 1)}>

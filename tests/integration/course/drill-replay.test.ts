@@ -4,10 +4,11 @@ import { DrillRecording } from '../../../src/client/player/drill-recording.ts';
 import { runWithoutLab } from '../../../src/client/run.ts';
 import { course } from '../../../src/course/built-in.ts';
 import { readDetails } from '../../../src/lab/details/index.ts';
-import { advanceTo, createLab, diagramNames } from '../../../src/lab/index.ts';
+import { advanceTo, createLab, diagramNames, runCommand } from '../../../src/lab/index.ts';
 import type { FromLab, LabPort, Script, ScriptMoment } from '../../../src/lab/index.ts';
 import { openLocalLab } from '../../../src/lab/run/local-port.ts';
 import { drillOf } from '../../../src/lessons/model/drills.ts';
+import { AnswerProgress } from '../../../src/ui/lab/why/answer-progress.ts';
 import { labAt, second } from './lesson-lab.ts';
 
 const plain = <T>(value: T): T => JSON.parse(JSON.stringify(value)) as T;
@@ -69,6 +70,20 @@ test('it begins with the first moment to show, waits while nobody watches, and i
   expect(parts).toHaveLength(1 + Math.ceil((end - start.until) / (5 * second)));
 });
 
+test('the way through a long script is reported, and is only gone while somebody watches', async () => {
+  const long = createLab(script.header);
+  await runCommand(long, script.header.topology.hosts[0]!.name, 'for i in $(seq 4000); do sleep 0.01; done');
+  long.input({ type: 'drill', drill: { ...drill, before: [], events: [], port: 1 } });
+  const { run, parts } = emulator();
+  const recording = new DrillRecording({ script: long.script(), until: long.now });
+  await recording.record(run, () => parts.length === 0);
+  expect(recording.run.value).toBeUndefined();
+  expect(recording.approach.value).toBeGreaterThan(0);
+  expect(recording.approach.value).toBeLessThan(1);
+  await recording.record(run, () => true);
+  expect(recording.run.value?.isComplete).toBe(true);
+});
+
 test('it starts over if a new test has made the emulator forget it', async () => {
   const { run, port, parts } = emulator();
   const recording = new DrillRecording(start, end);
@@ -121,6 +136,26 @@ test('Why? is answered about any moment of the script, in any order', async () =
   const moment = { script, until: end };
   const { claim } = (await run.explainAt(moment, { about: 'name', name: 'web' }))!;
   expect(await run.testAt(moment, claim!)).toHaveLength(claim!.blamed.length);
+});
+
+test('Why? reports how far it has replayed, can be stopped, and answers the next question', async ({
+  onTestFinished,
+}) => {
+  // Every slice is over after a few events, however fast the machine is.
+  let now = 0;
+  const clock = vi.spyOn(performance, 'now').mockImplementation(() => ++now);
+  onTestFinished(() => clock.mockRestore());
+  const { run } = emulator();
+  const ask = () => run.explainAt({ script, until: end }, { about: 'name', name: 'web' });
+  const progress = new AnswerProgress();
+  progress.follow(run);
+  const stopped = ask();
+  await new Promise((resolve) => progress.share.subscribe((share) => share && resolve(share)));
+  expect(progress.share.value).toBeLessThan(1);
+  progress.stop();
+  expect(await stopped).toBeUndefined();
+  clock.mockRestore();
+  expect(await ask()).toHaveProperty('claim');
 });
 
 test("a question about a replay and one about the page's own lab don't cancel each other", async ({

@@ -25,6 +25,7 @@ export const project = {
     beaten: 'That beats our {n}.',
   },
   watch: 'Watch',
+  preparingReplay: 'Running the lab up to the moment of the test…',
   skip: 'Skip to the verdict',
   stillTesting: 'The other checks are still running.',
   overall: 'Overall, {n} of {all} checks are met.',

@@ -26,6 +26,7 @@ export const project: typeof en.project = {
     beaten: '저희 기록({n})을 넘었어요.',
   },
   watch: '리플레이 보기',
+  preparingReplay: '테스트가 시작되는 순간까지 실습을 다시 실행하고 있어요…',
   skip: '결과로 건너뛰기',
   stillTesting: '나머지 항목은 아직 테스트 중이에요.',
   overall: '전체 {all}개 항목 중 {n}개를 충족했어요.',
