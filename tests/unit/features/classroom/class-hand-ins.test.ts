@@ -12,6 +12,7 @@ import {
   stepStatesOf,
 } from '../../../../src/features/classroom/ui/state/handed-in.ts';
 import { classWords } from '../../../../src/features/classroom/words/index.ts';
+import { FileQueue } from '../../../../src/features/classroom/ui/state/file-queue.ts';
 import { openLocalLab } from '../../../../src/lab/run/local-port.ts';
 import { memoryStorage } from '../../ui/memory-storage.ts';
 import { readLesson } from '../../../support/content.ts';
@@ -207,4 +208,23 @@ test('rows that were stored with digests of their labs keep their marks and thei
   const board = newBoard();
   expect(marksOn(board)[0]).toEqual(['checked', 1, '1']);
   expect(sameWorkAs(board.rows.value[0]!, board.rows.value)).toEqual(['Ben']);
+});
+
+test('cancelling closes the lab that is replaying, starts no other, and leaves the files unchecked', async () => {
+  const queue = new FileQueue();
+  const events: string[] = [];
+  let post = (): void => undefined;
+  const isReplaying = new Promise<void>((resolve) => (post = resolve));
+  const openLab = (): LabPort => {
+    events.push('open');
+    return { ...portSaying(), post, close: () => events.push('close') };
+  };
+  const board = new HandIns({ openLab, loadLesson: () => Promise.resolve(jobs) }, queue);
+  const checking = drop(board, fileWith(intact), fileWith(intact));
+  await isReplaying;
+  expect(queue.count.value).toEqual({ done: 0, total: 2 });
+  queue.cancel();
+  await checking;
+  expect(board.rows.value.map(({ state }) => state)).toEqual(['notChecked', 'notChecked']);
+  expect([events, queue.count.value]).toEqual([['open', 'close'], undefined]);
 });

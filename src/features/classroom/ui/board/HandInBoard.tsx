@@ -5,6 +5,7 @@ import type { ReceivedFile } from '../../model/hand-in-file.ts';
 import { openLab } from '../../../../lab/worker/open.ts';
 import { inEachRevision } from '../state/revisions.ts';
 import { csvOf, HandIns, resultOf, rowsByLesson, stepStatesOf } from '../state/handed-in.ts';
+import { FileQueue } from '../state/file-queue.ts';
 import { ShiftGrading } from '../state/shift-grading.ts';
 import { areResultsRemembered, rememberResults } from '../state/stored-results.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
@@ -13,6 +14,7 @@ import { saveFile } from '../../../../ui/controls/save-file.ts';
 import { DeleteButton } from './settings/DeleteButton.tsx';
 import { LessonTable } from './learners/LessonTable.tsx';
 import { loadLesson } from '../../../../ui/lab/start/load-lesson.ts';
+import { FileProgress } from './FileProgress.tsx';
 import { readHandInFile } from './read-hand-ins.ts';
 import { ShiftTables } from './ShiftTable.tsx';
 import { StepCells } from './learners/StepCells.tsx';
@@ -24,8 +26,9 @@ export function HandInBoard({ locale, lessons }: { locale: Locale; lessons: read
   const w = classWords[locale];
   const [problems, setProblems] = useState<readonly string[]>([]);
   const [chat, setChat] = useState('');
-  const [handIns] = useState(() => new HandIns({ openLab, loadLesson }));
-  const [shifts] = useState(() => new ShiftGrading({ openLab, loadLesson }));
+  const [queue] = useState(() => new FileQueue());
+  const [handIns] = useState(() => new HandIns({ openLab, loadLesson }, queue));
+  const [shifts] = useState(() => new ShiftGrading({ openLab, loadLesson }, queue));
   const [isRemembered, setRemembered] = useState(areResultsRemembered);
   useEffect(() => {
     const follow = (event: StorageEvent): void => {
@@ -52,6 +55,7 @@ export function HandInBoard({ locale, lessons }: { locale: Locale; lessons: read
     await handIns.addFiles(found);
   };
   const clear = (): void => {
+    queue.cancel();
     handIns.clear();
     shifts.clear();
     setRemembered(areResultsRemembered());
@@ -78,6 +82,7 @@ export function HandInBoard({ locale, lessons }: { locale: Locale; lessons: read
           onChange={(event) => void take([...(event.currentTarget.files ?? [])])}
         />
       </label>
+      <FileProgress {...{ locale, queue }} />
       <label>
         <span>{w.chat}</span>
         <textarea rows={3} value={chat} onInput={(event) => setChat(event.currentTarget.value)} />

@@ -4,8 +4,10 @@ import { fill } from '../../../../ui/words/index.ts';
 import type { Gradebook } from '../../model/marks/assignments.ts';
 import { classWords, markWords } from '../../words/index.ts';
 import { DeleteButton } from '../board/settings/DeleteButton.tsx';
+import { FileProgress } from '../board/FileProgress.tsx';
 import type { TabProps } from '../board/tab-props.ts';
 import { detailsOf } from '../people/describe.ts';
+import { FileQueue } from '../state/file-queue.ts';
 import type { Polled } from '../state/polled.ts';
 import { useRequest } from '../state/use-request.ts';
 import { addFiles, type FileOutcome } from './add-files.ts';
@@ -16,6 +18,7 @@ export function HandInFiles({ gradebook, ...tab }: TabProps & { readonly gradebo
   const w = markWords[locale];
   const [isOnTime, setOnTime] = useState(true);
   const [outcomes, setOutcomes] = useState<readonly FileOutcome[]>([]);
+  const [queue] = useState(() => new FileQueue());
   const { problem, run } = useRequest(locale);
   const status = useRef<HTMLDivElement>(null);
   /** For buttons that go away once they've done their work. */
@@ -27,7 +30,12 @@ export function HandInFiles({ gradebook, ...tab }: TabProps & { readonly gradebo
     });
   const take = async (files: readonly File[]): Promise<void> => {
     setOutcomes((earlier) => earlier.filter(({ choices }) => choices));
-    for await (const outcome of addFiles(tab, files, isOnTime)) setOutcomes((earlier) => [...earlier, outcome]);
+    const adding = addFiles(tab, files, isOnTime);
+    const addNext = async (cancelled: AbortSignal): Promise<void> => {
+      const next = cancelled.aborted ? undefined : await adding.next();
+      if (next && !next.done) setOutcomes((earlier) => [...earlier, next.value]);
+    };
+    await Promise.all(files.map(() => queue.add(addNext)));
     await gradebook.refresh();
     requestAnimationFrame(() => status.current?.scrollIntoView({ block: 'nearest' }));
   };
@@ -62,6 +70,7 @@ export function HandInFiles({ gradebook, ...tab }: TabProps & { readonly gradebo
           }}
         />
       </label>
+      <FileProgress {...{ locale, queue }} />
       <div role="status" tabIndex={-1} ref={status}>
         {outcomes.map((outcome, i) => (
           <p key={i} class={outcome.choices ? 'row wrapping caution' : ''}>

@@ -6,6 +6,8 @@ import type { GradingTools } from '../../model/marks/grade-submission.ts';
 import type { ClassWords } from '../../words/index.ts';
 import { fill } from '../../../../ui/words/index.ts';
 import { momentText } from '../term/dates.ts';
+import { cancellableTools } from './cancellable-tools.ts';
+import { FileQueue } from './file-queue.ts';
 import { StoredResults } from './stored-results.ts';
 
 /* What learners handed in to the board of a class without a server. */
@@ -58,10 +60,12 @@ export function rowsByLesson<T extends LessonOutline>(rows: readonly HandIn[], l
 /** The rows of the board, starting with those that this browser has stored. */
 export class HandIns extends StoredResults<HandIn> {
   readonly #tools: GradingTools;
+  readonly #queue: FileQueue;
 
-  constructor(tools: GradingTools) {
+  constructor(tools: GradingTools, queue = new FileQueue()) {
     super('swarmbox:hand-ins', { read: revived, write: (rows) => rows });
     this.#tools = tools;
+    this.#queue = queue;
   }
 
   /** Adds files to the board, and checks one after another. */
@@ -75,10 +79,14 @@ export class HandIns extends StoredResults<HandIn> {
       return { row, file };
     });
     this.add(found.map(({ row }) => row));
-    for (const { row, file } of found) {
-      const result = await gradeLessonFile(file, this.#tools);
-      this.update(row.key, () => ({ ...row, ...result }));
-    }
+    await Promise.all(found.map(({ row, file }) => this.#queue.add((cancelled) => this.#check(row, file, cancelled))));
+  }
+
+  async #check(row: HandIn, file: ReceivedFile, cancelled: AbortSignal): Promise<void> {
+    const result = cancelled.aborted
+      ? undefined
+      : await gradeLessonFile(file, cancellableTools(this.#tools, cancelled));
+    this.update(row.key, () => (cancelled.aborted ? { ...row, state: 'notChecked' } : { ...row, ...result }));
   }
 
   /** Adds the codes in a chat. `revisionsOf` finds all revisions of a lesson, oldest first, by its number in codes. */

@@ -214,6 +214,7 @@ export const classroom = {
   ownLab: 'Open a cluster of your own',
   teacher: 'Teacher',
   // Board without a server
+  filesDone: 'Files done',
   drop: 'Drop hand-in files here, or choose them',
   chat: 'Or paste a chat with hand-in codes',
   codes: 'Show the codes',

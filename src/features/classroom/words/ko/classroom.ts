@@ -205,6 +205,7 @@ export const classroom: typeof en.classroom = {
   ownLab: '내 클러스터 열기',
   teacher: '강사',
   // Board without a server
+  filesDone: '처리한 파일',
   drop: '제출 파일을 여기에 놓거나 고르세요',
   chat: '또는 제출 코드가 있는 채팅을 붙여 넣으세요',
   codes: '코드 보기',
