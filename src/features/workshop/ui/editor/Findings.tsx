@@ -1,6 +1,7 @@
 import type { JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import type { Mistake } from '../../../../course/mistakes.ts';
+import { Progress } from '../../../../ui/controls/Progress.tsx';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
 import { lessonEditorWords, type LessonEditorWords } from '../../words/index.ts';
 import { kindOf } from './draft.ts';
@@ -51,6 +52,7 @@ export function Findings(props: {
         <p role="status" class={summary === w.proved ? 'passed' : mistakes.length > 0 ? 'mistake' : undefined}>
           {summary}
         </p>
+        {isProving && <Progress locale={locale} label={w.proving} onCancel={() => session.cancelProof()} />}
         {session.reading.value?.failure === '' && (
           <button type="button" class="btn s" onClick={() => session.read()}>
             {w.retry}

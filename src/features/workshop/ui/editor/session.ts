@@ -99,6 +99,11 @@ export class Session {
     });
   }
 
+  cancelProof(): void {
+    this.#prover.stop();
+    this.proof.value = undefined;
+  }
+
   close(): void {
     clearTimeout(this.#timer);
     for (const runner of [this.#reader, this.#recorder, this.#prover]) runner.stop();
