@@ -9,6 +9,7 @@ import { fill, lookUp, type Locale } from '../../../ui/words/index.ts';
 import type { RehearsalWords } from '../words/index.ts';
 import { importErrorWords } from '../../../ui/words/sections/import-error.ts';
 import { Icon } from '../../../ui/controls/icons.tsx';
+import { Progress } from '../../../ui/controls/Progress.tsx';
 import { useRehearsal } from './context.ts';
 import { AddFile } from './conversion/Conversion.tsx';
 import { Download, DownloadKey } from './conversion/Download.tsx';
@@ -50,6 +51,7 @@ function conversionHeadline(session: RehearsalSession, locale: Locale, w: Rehear
   const [status, result] = [session.converting.value, conversion?.result];
   if (folder && !folder.opened)
     return { ...w.project.reopen, title: fill(w.project.reopen.title, { name: folder.name }) };
+  if (status === 'cancelled') return w.cancelled;
   if (status === 'crashed') return { ...w.crashed, outcome: 'fails' };
   if (result?.ok && result.open.length > 0)
     return {
@@ -101,7 +103,7 @@ export function Verdict({ report }: { report: Report | undefined }): JSX.Element
         <h2 aria-live="polite">{title}</h2>
         <p>{about}</p>
         {isRunning && (
-          <progress aria-label={w.progress.label} {...(progress && { value: progress.done, max: progress.total })} />
+          <Progress locale={locale} label={w.progress.label} share={progress && progress.done / progress.total} />
         )}
       </div>
       {report && <Guesses rehearsal={report.rehearsal} />}
@@ -136,7 +138,7 @@ function NextSteps({ report, isReady }: { report: Report | undefined; isReady: b
         </button>
       )}
       {report && <ExportButton report={report} />}
-      {session.attempt.value?.status === 'running' && (
+      {session.canCancel && (
         <button type="button" class="btn" onClick={() => session.cancel()}>
           {w.cancel}
         </button>

@@ -240,3 +240,13 @@ test('a stored draft has placeholders for its passwords, and keeps the rest', ()
   });
   expect(lackingPasswords(stored)).toEqual(['stack.yml', 'secrets/db', '.env', 'OTHER_PASSWORD']);
 });
+
+test('a conversion can be cancelled, and starts again with the next rehearsal', () => {
+  const { session } = page();
+  session.edit({ stack: compose });
+  expect(session.canCancel).toBe(true);
+  session.cancel();
+  expect([session.canCancel, session.converting.value]).toEqual([false, 'cancelled']);
+  session.rehearse();
+  expect(session.converting.value).toBe('running');
+});

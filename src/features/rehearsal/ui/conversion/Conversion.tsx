@@ -105,6 +105,8 @@ export function ConversionNotices({ converted: { replaced, changes } }: { conver
   );
 }
 
+const unfinished = { running: 'comparing', cancelled: 'comparisonCancelled', crashed: 'notCompared' } as const;
+
 /** Whether the stack gives each container what Compose does. */
 export function Compared(): JSX.Element {
   const { session, locale, w } = useRehearsal();
@@ -112,7 +114,7 @@ export function Compared(): JSX.Element {
   const { verdict, text } =
     typeof comparison === 'object'
       ? { verdict: comparison.verdict, text: comparison.summary[locale] }
-      : { verdict: comparison ?? 'running', text: comparison ? w.project.notCompared : w.project.comparing };
+      : { verdict: comparison ?? 'running', text: w.project[unfinished[comparison ?? 'running']] };
   return (
     <p class="compared" data-verdict={verdict} role="status">
       <Icon name={verdict === 'same' ? 'check' : verdict === 'running' ? 'clock' : 'faults'} size={16} />

@@ -35,10 +35,10 @@ export type InputTab = 'stack' | 'files' | 'before' | 'swarm' | 'variables';
 /** The state of the rehearsal page. */
 export class RehearsalSession {
   readonly draft = signal<Draft>(emptyDraft);
-  /** Undefined unless a conversion is running, or its worker has failed. */
-  readonly converting = signal<'running' | 'crashed' | undefined>(undefined);
+  /** Undefined unless a conversion is running, was cancelled, or its worker has failed. */
+  readonly converting = signal<'running' | 'cancelled' | 'crashed' | undefined>(undefined);
   /** That of the rehearsed stack file with its project; undefined until it's known. */
-  readonly comparison = signal<Comparison | 'crashed' | undefined>(undefined);
+  readonly comparison = signal<Comparison | 'cancelled' | 'crashed' | undefined>(undefined);
   readonly report = signal<Report | undefined>(undefined);
   readonly attempt = signal<Attempt | undefined>(undefined);
   readonly undoable = signal<Undoable | undefined>(undefined);
@@ -156,8 +156,20 @@ export class RehearsalSession {
     });
   }
 
-  /** Ends the running rehearsal. What it has found so far stays. */
+  /** Whether a rehearsal, a conversion or a comparison is running. */
+  get canCancel(): boolean {
+    return this.attempt.value?.status === 'running' || this.converting.value === 'running' || this.#isComparing;
+  }
+
+  get #isComparing(): boolean {
+    return this.comparison.value === undefined && this.#compared !== undefined;
+  }
+
+  /** Ends whatever is running. What it has found so far stays. */
   cancel(): void {
+    if (this.converting.value === 'running') this.converting.value = 'cancelled';
+    if (this.#isComparing) [this.#compared, this.comparison.value] = [undefined, 'cancelled'];
+    this.#stopConverter?.();
     if (this.attempt.value?.status === 'running') this.#end('cancelled');
   }
 

@@ -54,6 +54,7 @@ export const project = {
   losesData: 'Not safe to deploy: the app wouldn’t find its data.',
   differs: 'Check before you deploy: the stack differs from your project.',
   comparing: 'Running both to compare them…',
+  comparisonCancelled: 'Canceled. Rehearse again to compare them.',
   notCompared: 'Not compared, because the emulator ran into an error.',
   otherChanges: { title: 'Other changes', about: 'These have safe defaults' },
   changes: { title: 'What the conversion changed', about: 'Each change with its reason, and your decisions' },

@@ -55,6 +55,7 @@ export const project: typeof en.project = {
   losesData: '배포하면 안 돼요. 앱이 기존 데이터를 찾지 못해요.',
   differs: '배포하기 전에 확인하세요. 스택이 프로젝트와 달라요.',
   comparing: '양쪽을 실행해서 비교하는 중이에요…',
+  comparisonCancelled: '비교를 취소했어요. 리허설을 다시 실행하면 비교해요.',
   notCompared: '에뮬레이터에서 오류가 나서 비교하지 못했어요.',
   otherChanges: { title: '그 밖의 변경', about: '안전한 기본값을 적용했어요' },
   changes: { title: '변환하면서 바꾼 것', about: '바꾼 이유를 보고 결정을 바꿀 수 있어요' },
