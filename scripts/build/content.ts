@@ -10,7 +10,7 @@ import { ExperimentRecorder } from '../../src/publish/recordings/experiment-reco
 import { Recorder } from '../../src/publish/recordings/recorder.ts';
 import { SiteBuilder } from '../../src/publish/site-builder.ts';
 import { loadToolkit, siteFolder } from '../../src/publish/toolkit.ts';
-import { writeSite } from '../../src/publish/write-site.ts';
+import { makeSite, writeSite } from '../../src/publish/write-site.ts';
 import { downloadsOf } from '../../src/site/build/downloads.ts';
 import type { Manual } from '../../src/ui/render/manual.ts';
 import type { SiteSource } from '../../src/ui/render/site.ts';
@@ -48,7 +48,7 @@ export async function readContent(cacheFolder: string, code: string): Promise<Si
 
 export async function writePages(source: SiteSource): Promise<void> {
   const toolkit = await loadToolkit();
-  const { files, size } = await writeSite(new SiteBuilder(source, toolkit), siteFolder, toolkit);
+  const { files, size } = await writeSite(await makeSite(new SiteBuilder(source, toolkit)), siteFolder, toolkit);
   new OutputFolder(siteFolder).removeAllBut(files);
   console.log(`Wrote the site to dist: ${size}`);
 }

@@ -15,22 +15,30 @@ export function writeFiles(folder: string, files: Iterable<readonly [string, Con
 }
 
 /**
- * Writes a whole site, ready for offline use. If a file can't be made, nothing is written.
- *
- * @returns its files, and a sentence about its size
+ * Makes all of a site's files.
  * @throws CourseError
  */
-export async function writeSite(
+export async function makeSite(
   site: SiteBuilder,
-  folder: string,
-  toolkit: ToolkitManifest,
-): Promise<{ files: string[]; size: string }> {
+  onProgress?: (count: { done: number; total: number }) => void,
+): Promise<Map<string, Content>> {
   // Without this file, GitHub Pages runs Jekyll on a branch, which drops `_astro/`.
   const files = new Map<string, Content>([['.nojekyll', '']]);
   const all = await site.files();
+  let done = 0;
+  const count = (): void => onProgress?.({ done: ++done, total: all.length });
   // A page that is waiting for its recording doesn't hold up the next.
-  for (const file of all) await Promise.race([site.read(file), setImmediate()]);
+  for (const file of all) await Promise.race([site.read(file).then(count), setImmediate()]);
   for (const file of all) files.set(file, (await site.read(file))!);
+  return files;
+}
+
+/** Writes the result of `makeSite`, ready for offline use. Returns its files, and a sentence about its size. */
+export async function writeSite(
+  files: ReadonlyMap<string, Content>,
+  folder: string,
+  toolkit: ToolkitManifest,
+): Promise<{ files: string[]; size: string }> {
   writeFiles(folder, files);
   addHostHeaders(folder);
   const copies = await makeRelease(folder, [...files.keys()], toolkit.serviceWorker);

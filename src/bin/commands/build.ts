@@ -1,8 +1,10 @@
 import { relative, sep } from 'node:path';
 import { OutputFolder } from '../../publish/output-folder.ts';
 import { publicAddress } from '../../publish/public-address.ts';
-import { writeSite } from '../../publish/write-site.ts';
+import { makeSite, writeSite } from '../../publish/write-site.ts';
 import { fail, readOptions } from '../../cli/options.ts';
+import { ProgressLine } from '../../cli/progress-line.ts';
+import { uninterrupted } from '../../cli/uninterrupted.ts';
 import { readCourse, requireToolkit, siteOf, unlessMistaken } from '../shared/own-course.ts';
 import { proveLessons } from '../shared/prove-course.ts';
 
@@ -23,6 +25,8 @@ const [folder = '.'] = positionals;
 
 const address = publicAddress(values.url ?? '');
 if (values.url !== undefined && !address) fail(`--url must start with https:// or http://, not "${values.url}"`);
+const progress = new ProgressLine();
+progress.show('Reading the course');
 const editions = await readCourse(folder);
 const out = new OutputFolder(values.out);
 const { problem } = out;
@@ -32,12 +36,18 @@ if ([...editions.course.references.keys(), 'guide', 'challenges'].includes(topFo
   fail(`${out.path} is inside one of the course's lessons. Choose another folder with --out.`);
 if (topFolder === 'files')
   fail(`${out.path} is where the course keeps the files for its hosts. Choose another folder with --out.`);
+progress.show('Proving the lessons');
 const isProven = await proveLessons(editions.course, folder);
 const toolkit = await requireToolkit();
 const site = siteOf(folder, editions, toolkit, address);
 try {
-  const { files, size } = await unlessMistaken(writeSite(site, out.path, toolkit));
-  out.replaceList(files);
+  const made = await unlessMistaken(makeSite(site, (count) => progress.show("Making the site's files", count)));
+  progress.show('Writing the site');
+  const size = await uninterrupted(async () => {
+    const written = await writeSite(made, out.path, toolkit);
+    out.replaceList(written.files);
+    return written.size;
+  });
   process.stdout.write(`Wrote ${editions.course.title.en} to ${out.path}: ${size}\n`);
   if (!isProven)
     process.stderr.write('Warning: learners will run into the problems above. Fix them before you publish.\n');

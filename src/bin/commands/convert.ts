@@ -1,5 +1,7 @@
 import { join } from 'node:path';
 import { choiceOf, fail, readOptions } from '../../cli/options.ts';
+import { ProgressLine } from '../../cli/progress-line.ts';
+import { uninterrupted } from '../../cli/uninterrupted.ts';
 import { compare } from '../../convert/compare/index.ts';
 import { convert, type Options } from '../../convert/index.ts';
 import { listLines } from '../../convert/output/list.ts';
@@ -70,14 +72,18 @@ try {
     stop(
       `${atRisk} isn't an unchanged file of an earlier conversion, so nothing was written. Give --out a new folder.`,
     );
+  const progress = new ProgressLine();
+  progress.show('Converting');
   const converted = convert(folder, options);
   const result = converted.ok ? converted : stop(converted.message[language]);
   const { changes, open, name } = result;
   const known = changes.flatMap(({ decision }) => decision?.id ?? []);
   for (const [id] of choices)
     if (!known.includes(id)) stop(`There's no decision "${id}". This project has: ${known.join(', ') || 'none'}`);
+  progress.show('Running the project and the stack to compare them');
   const comparison = await compare(folder, options, result);
-  writeResult(out, result.files);
+  progress.clear();
+  await uninterrupted(() => writeResult(out, result.files));
 
   const isReady = open.length === 0 && comparison.verdict !== 'fault';
   // The terminal shows the end of the output, so what is left to do comes last.

@@ -1,5 +1,7 @@
 import { join } from 'node:path';
 import { fail, readOptions } from '../../cli/options.ts';
+import { ProgressLine } from '../../cli/progress-line.ts';
+import { uninterrupted } from '../../cli/uninterrupted.ts';
 import { embedFiles, embedFolder } from '../../publish/embeds/embed-files.ts';
 import { labFilesIn } from '../../publish/embeds/lab-files.ts';
 import { OutputFolder } from '../../publish/output-folder.ts';
@@ -31,17 +33,21 @@ const listed = (given: string[] | undefined): string[] | undefined =>
     .filter(Boolean);
 const out = new OutputFolder(join(folder, embedFolder));
 const found = labFilesIn(values.labs);
-const own = await ownLessons(values).read(found.files);
+const progress = new ProgressLine();
+const own = await ownLessons(values).read(found.files, (root, count) => progress.show(`Proving ${root}`, count));
 if (!printFindings({ ...own, warnings: [...found.warnings, ...own.warnings] }, process.stderr)) process.exit(1);
 try {
+  progress.show('Writing the files');
   const lessons = listed(values.lessons)?.filter((id) => id !== 'none');
   const files = [...embedFiles({ lessons, languages: listed(values.lang) }, own)].map(
     ([file, read]) => [file, read()] as const,
   );
   if (out.hasOtherFiles)
     fail(`${out.path} has files that \`swarmbox embed\` didn't write. Remove them, or name another folder.`);
-  writeFiles(out.path, files);
-  out.replaceList(files.map(([file]) => file));
+  await uninterrupted(() => {
+    writeFiles(out.path, files);
+    out.replaceList(files.map(([file]) => file));
+  });
   const megabytes = files.reduce((sum, [, content]) => sum + content.length, 0) / 1e6;
   if (own.labs.length > 0) process.stdout.write(`Proved your labs: ${own.labs.join(', ')}\n`);
   process.stdout.write(

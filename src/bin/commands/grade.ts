@@ -1,6 +1,7 @@
 import { readFileSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
 import { fail, readOptions } from '../../cli/options.ts';
+import { ProgressLine } from '../../cli/progress-line.ts';
 import { openLocalLab } from '../../lab/run/local-port.ts';
 import { textOfFile } from '../../text/text-file.ts';
 import { allRevisions } from '../../lessons/model/revisions.ts';
@@ -45,6 +46,7 @@ const { values, positionals } = readOptions(usage, {
 if (positionals.length === 0) fail(usage);
 if (values.json && values.csv) fail('Choose either --json or --csv.');
 const required = values.shift === undefined ? undefined : shiftOption(values.shift);
+const progress = new ProgressLine();
 const tools: GradingTools = { openLab: openLocalLab, loadLesson: await lessonsOf(values.course) };
 
 function shiftOption(text: string): ShiftId {
@@ -59,6 +61,7 @@ function shiftOption(text: string): ShiftId {
 
 async function lessonsOf(folder: string | undefined): Promise<GradingTools['loadLesson']> {
   if (folder === undefined) return lessonFinder();
+  progress.show('Reading the course');
   const { readCourse } = await import('../shared/own-course.ts');
   const { published, isBuiltIn } = (await readCourse(folder, { isForClass: true })).course;
   return lessonFinder(isBuiltIn ? undefined : published);
@@ -110,8 +113,8 @@ const handIns = [...new Set(positionals)].map((file) => ({ file, handIn: read(fi
 // The two kinds have different columns.
 const isCsvOfShifts = values.csv && handIns.some(({ handIn }) => typeof handIn === 'object' && 'shift' in handIn);
 const report = { shifts: [] as ShiftMarks[], lessons: [] as LessonMarks[], unreadable: [] as Unreadable[] };
-for (const [i, { file, handIn }] of handIns.entries()) {
-  if (process.stderr.isTTY) process.stderr.write(`Grading file ${i + 1} of ${handIns.length}…\r`);
+for (const [done, { file, handIn }] of handIns.entries()) {
+  progress.show(`Grading ${basename(file)}`, { done, total: handIns.length });
   if (typeof handIn === 'string') report.unreadable.push({ file, error: handIn });
   else if ('shift' in handIn) report.shifts.push(await gradeShift(file, handIn));
   else {
@@ -120,7 +123,7 @@ for (const [i, { file, handIn }] of handIns.entries()) {
     else report.lessons.push(marks);
   }
 }
-if (process.stderr.isTTY) process.stderr.write('\x1b[K');
+progress.clear();
 
 process.stdout.write((values.json ? jsonReport : values.csv ? csvReport : textReport)(report));
 for (const { file, error } of report.unreadable) process.stderr.write(`${terminalText(`${file}: ${error}`)}\n`);

@@ -11,6 +11,7 @@ import { selectionOf } from '../../features/rehearsal/model/report/selection.ts'
 import { textOf } from '../../features/rehearsal/model/report/text.ts';
 import { TwinError, saveTwinLine } from '../../twin/index.ts';
 import { choiceOf, fail, readOptions, secondsOf, wholeOf } from '../../cli/options.ts';
+import { uninterrupted } from '../../cli/uninterrupted.ts';
 import { formatOptions, formatUsage, printReport, readFormat } from '../../cli/report-format.ts';
 import { nameOf, readInput, readRunningStack, readStack } from '../../features/rehearsal/cli/files.ts';
 import { writePatch } from '../../features/rehearsal/cli/patch.ts';
@@ -141,7 +142,8 @@ const hints: string[] = [];
 const sharesFolder = values.before.some((file) => dirname(resolve(file)) === dirname(resolve(first)));
 if (sharesFolder && stack.files.some(({ text }) => /[ {](env_)?file:/.test(text)))
   hints.push('Both versions read the same config and env files. To compare those, put --before in its own checkout.');
-if (values.patch !== undefined) hints.push(...writePatch(values.patch, rehearsal, given));
+const { patch } = values;
+if (patch !== undefined) hints.push(...(await uninterrupted(() => writePatch(patch, rehearsal, given))));
 else if (all ? rehearsal.fix : shown.some(({ fix }) => fix))
   hints.push('Add --patch FILE to save the rehearsed fixes as a patch.');
 if (hasFailed && rehearsal.verdict.outcome !== 'fails')

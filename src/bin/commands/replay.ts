@@ -2,6 +2,8 @@ import { existsSync, mkdirSync, readdirSync, statSync, writeFileSync } from 'nod
 import { basename, join, resolve } from 'node:path';
 import type { LabOptions } from '../../lab/index.ts';
 import { fail, readOptions } from '../../cli/options.ts';
+import { ProgressLine } from '../../cli/progress-line.ts';
+import { uninterrupted } from '../../cli/uninterrupted.ts';
 import { readJson } from '../../cli/read-text.ts';
 import { replay, transcriptProblem, type Transcript } from '../shared/transcript.ts';
 
@@ -26,12 +28,16 @@ const options = values.images
   ? ((await import(resolve(values.images))) as { options: Partial<LabOptions> }).options
   : {};
 
-async function answer(path: string): Promise<string> {
+const progress = new ProgressLine();
+
+async function answer(path: string, count?: { done: number; total: number }): Promise<string> {
+  progress.show(`Replaying ${basename(path)}`, count);
   const value = readJson(path);
   const problem = transcriptProblem(value);
   if (problem !== undefined) fail(`${path} isn't a swarm recording: ${problem}`);
   const transcript = value as Transcript;
   const answers = await replay(transcript, options);
+  progress.clear();
   return JSON.stringify({
     scenario: transcript.scenario,
     steps: answers.filter(({ met }) => met === undefined),
@@ -39,15 +45,18 @@ async function answer(path: string): Promise<string> {
   });
 }
 
+const save = (path: string, text: string): Promise<void> => uninterrupted(() => writeFileSync(path, text));
+
 if (statSync(source).isDirectory()) {
   const out = values.out ?? 'replay';
   mkdirSync(out, { recursive: true });
-  for (const name of readdirSync(source).filter((file) => file.endsWith('.json')))
-    writeFileSync(join(out, name), await answer(join(source, name)));
+  const names = readdirSync(source).filter((file) => file.endsWith('.json'));
+  for (const [done, name] of names.entries())
+    await save(join(out, name), await answer(join(source, name), { done, total: names.length }));
 } else {
   const text = await answer(source);
   if (values.out) {
     mkdirSync(values.out, { recursive: true });
-    writeFileSync(join(values.out, basename(source)), text);
+    await save(join(values.out, basename(source)), text);
   } else console.log(text);
 }

@@ -5,6 +5,8 @@ import { isSingleLesson } from '../../course/read/single-lesson.ts';
 import { CourseTooLargeError, makePackage, packedExercise, type Packed } from '../../embed/scorm/package.ts';
 import { exerciseFiles, proveExercise } from '../shared/exercise-files.ts';
 import { fail, readOptions } from '../../cli/options.ts';
+import { ProgressLine } from '../../cli/progress-line.ts';
+import { uninterrupted } from '../../cli/uninterrupted.ts';
 import { gradingNotice } from '../shared/scorm-contents.ts';
 import { readText } from '../../cli/read-text.ts';
 import { siteFolder } from '../../publish/toolkit.ts';
@@ -39,6 +41,8 @@ if (!existsSync(from) && !mayBeIncluded) fail(`${from} doesn't exist`);
 const folder = resolve(out, '..');
 if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory()) fail(`The folder ${folder} doesn't exist`);
 
+const progress = new ProgressLine();
+
 async function packExercises(path: string): Promise<{ zip: Uint8Array; titles: string[] } | undefined> {
   const { lang, challenges } = values;
   if (challenges) fail(`--challenges needs a course, but ${path} has no course.yaml`);
@@ -46,7 +50,8 @@ async function packExercises(path: string): Promise<{ zip: Uint8Array; titles: s
     fail(`--lang must be ko or en, not ${JSON.stringify(lang)}`);
   const files = exerciseFiles(path);
   const exercises: Packed[] = [];
-  for (const file of files) {
+  for (const [done, file] of files.entries()) {
+    progress.show(`Proving ${basename(file)}`, { done, total: files.length });
     const json = readText(file);
     if (await proveExercise(file, json))
       exercises.push(packedExercise(json, basename(file).replace(/\.json$/i, ''), exercises));
@@ -59,6 +64,7 @@ async function packExercises(path: string): Promise<{ zip: Uint8Array; titles: s
   const locale = lang ?? (own.every((each) => each?.startsWith('ko')) ? 'ko' : 'en');
   const read = (file: string): Promise<Uint8Array> => readFile(join(embed, file));
   const title = values.title ?? (exercises.length > 1 ? basename(resolve(path)) : undefined);
+  progress.show('Making the package');
   return {
     zip: await makePackage(exercises, locale, read, title, values.separate),
     titles: exercises.map((each) => each.title[locale]),
@@ -67,13 +73,16 @@ async function packExercises(path: string): Promise<{ zip: Uint8Array; titles: s
 
 const isCourse =
   mayBeIncluded || ['course.yaml', 'lab.yaml'].some((name) => existsSync(join(from, name))) || isSingleLesson(from);
-const packing = isCourse ? (await import('../shared/scorm-course.ts')).packCourse(from, values) : packExercises(from);
+const packing = isCourse
+  ? (await import('../shared/scorm-course.ts')).packCourse(from, values, progress)
+  : packExercises(from);
 const packed = await packing.catch((error: unknown) => {
   if (error instanceof CourseTooLargeError) fail(error.message);
   throw error;
 });
+progress.clear();
 if (packed) {
-  writeFileSync(out, packed.zip);
+  await uninterrupted(() => writeFileSync(out, packed.zip));
   process.stdout.write(`${out}: ${packed.titles.join(', ')}\n`);
   if (packed.titles.length > 1) process.stderr.write(`${gradingNotice(values.separate)}\n`);
 } else process.exitCode = 1;

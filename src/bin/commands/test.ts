@@ -1,4 +1,6 @@
 import { fail, readOptions, secondsOf } from '../../cli/options.ts';
+import { ProgressLine } from '../../cli/progress-line.ts';
+import { uninterrupted } from '../../cli/uninterrupted.ts';
 import { formatOptions, formatUsage, printReport, readFormat } from '../../cli/report-format.ts';
 import { terminalText } from '../../text/escape.ts';
 import { AttributeError } from '../../blocks/cluster.ts';
@@ -62,6 +64,7 @@ function withFile<T>(path: string, work: () => T): T {
 
 const files = positionals.map((path) => withFile(path, () => new PageFile(path)));
 const { hosts, swarm, engine, files: folder } = values;
+const progress = new ProgressLine();
 const entries = await testPages(files, {
   cluster: {
     ...(hosts !== undefined && { hosts }),
@@ -72,6 +75,7 @@ const entries = await testPages(files, {
   timeout: timeout * second,
   values: new Map(placeholders),
   isStrict: values.strict,
+  onProgress: (count) => progress.show('Running the blocks', count),
   ...(folder !== undefined && { files: withFile(folder, () => readHostFiles(folder, values.exclude)) }),
 }).catch((error: unknown) =>
   // Status 1, which Node would use, means that a page fails.
@@ -79,7 +83,8 @@ const entries = await testPages(files, {
     error instanceof AttributeError ? terminalText(error.message) : `The test crashed: ${(error as Error).stack ?? ''}`,
   ),
 );
-for (const file of files) withFile(file.path, () => file.save());
+progress.clear();
+await uninterrupted(() => files.forEach((file) => withFile(file.path, () => file.save())));
 
 const ignored = files.flatMap(ignoredBlocks);
 printReport(format, {

@@ -9,7 +9,7 @@ import { CourseReader, type Editions } from '../../publish/course-reader.ts';
 import { Recorder } from '../../publish/recordings/recorder.ts';
 import { SiteBuilder } from '../../publish/site-builder.ts';
 import { isToolkitBuilt, loadToolkit, siteFolder, type Toolkit } from '../../publish/toolkit.ts';
-import { writeSite } from '../../publish/write-site.ts';
+import { makeSite, writeSite } from '../../publish/write-site.ts';
 import { fail } from '../../cli/options.ts';
 
 /* What the commands for an author's course share. Each function ends the program with a message if it can't go on. */
@@ -64,6 +64,6 @@ export async function buildForServing(folder: string, editions: Editions): Promi
   const out = mkdtempSync(join(tmpdir(), 'swarmbox-site-'));
   process.on('exit', () => rmSync(out, { recursive: true, force: true }));
   process.stderr.write(`Building ${editions.course.title.en} …\n`);
-  await unlessMistaken(writeSite(siteOf(folder, editions, toolkit), out, toolkit));
+  await writeSite(await unlessMistaken(makeSite(siteOf(folder, editions, toolkit))), out, toolkit);
   return out;
 }

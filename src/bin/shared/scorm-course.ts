@@ -8,6 +8,7 @@ import { interfaceFile } from '../../publish/interface/read.ts';
 import { makePackage } from '../../embed/scorm/package.ts';
 import { localeOf } from '../../i18n/text.ts';
 import { fail } from '../../cli/options.ts';
+import type { ProgressLine } from '../../cli/progress-line.ts';
 import { readCourse, requireToolkit, siteOf, unlessMistaken } from './own-course.ts';
 import { proveLessons } from './prove-course.ts';
 import { contentsOf, projectNotices } from './scorm-contents.ts';
@@ -34,11 +35,13 @@ export async function packCourse(
     challenges?: boolean | undefined;
     separate?: boolean | undefined;
   },
+  progress: ProgressLine,
 ): Promise<{ zip: Uint8Array; titles: string[] } | undefined> {
   const folder =
     [path, join(path, '..'), join(path, '../..')].find((each) => existsSync(join(each, 'course.yaml'))) ?? path;
   if (challenges && folder !== path)
     fail(`--challenges needs a whole course. Pass the course's folder instead: ${folder}`);
+  progress.show('Reading the course');
   const { course: main, translations, interfaces } = await readCourse(folder);
   const { languages } = main;
   const language = lang ?? (languages.includes('en') ? 'en' : languages[0]!);
@@ -46,6 +49,7 @@ export async function packCourse(
   const course = { ...(translations.get(language) ?? main), languages: [language] };
   const only = folder === path ? undefined : lessonAt(path, course, folder);
   const toolkit = await requireToolkit();
+  progress.show('Proving the lessons');
   // A lesson without a folder is one of ours, which are proven already.
   if (existsSync(path) && !(await proveLessons(main, folder, path))) return undefined;
 
@@ -58,6 +62,7 @@ export async function packCourse(
     process.stderr.write(
       `${interfaceFile(language)} doesn't apply to packages, so buttons and messages are in English\n`,
     );
+  progress.show('Making the package');
   const zip = await unlessMistaken(
     makePackage(activities, locale, read, title ?? (only ? undefined : course.title[locale]), separate),
   );

@@ -61,12 +61,18 @@ export class OwnLessons {
     this.#cache = cache;
   }
 
-  async read(labFiles: readonly string[]): Promise<OwnFiles & Findings> {
+  /** @param onBegin called with each lab file or course before it's proved */
+  async read(
+    labFiles: readonly string[],
+    onBegin?: (root: string, count: { done: number; total: number }) => void,
+  ): Promise<OwnFiles & Findings> {
     const [mistakes, warnings] = [new Mistakes(), new Mistakes()];
     const files = new Map<string, Buffer>();
     const owners = new Map<string, string>();
     const labs = mainFiles(labFiles, mistakes);
-    for (const root of [...(this.#course === undefined ? [] : [this.#course]), ...labs.values()]) {
+    const roots = [...(this.#course === undefined ? [] : [this.#course]), ...labs.values()];
+    for (const [done, root] of roots.entries()) {
+      onBegin?.(root, { done, total: roots.length });
       const compiled = await this.#compiled(root);
       for (const mistake of compiled.mistakes) mistakes.add(mistake);
       for (const warning of compiled.warnings) warnings.add(warning);

@@ -1,12 +1,7 @@
+import { ProgressLine, type OutputStream, type OutputStreams } from '../../../cli/progress-line.ts';
 import type { Progress, ServiceChange, TrialName } from '../model/index.ts';
 import { terminalText } from '../../../text/escape.ts';
 import { changesText, type TextOptions } from '../model/report/text.ts';
-
-interface Stream {
-  readonly isTTY?: boolean;
-  readonly columns?: number;
-  write(text: string): unknown;
-}
 
 interface Options extends Pick<TextOptions, 'paths'> {
   /** The stack's name. */
@@ -29,8 +24,9 @@ const activityOf = (trial: TrialName): string =>
 
 /** What `swarmbox rehearse` prints while it runs: progress on stderr, and in a terminal, the changes as soon as they're known. */
 export class ProgressDisplay {
-  readonly #stdout: Stream;
-  readonly #stderr: Stream;
+  readonly #stdout: OutputStream;
+  readonly #stderr: OutputStream;
+  readonly #line: ProgressLine;
   readonly #options: Options;
   hasPrintedChanges = false;
 
@@ -39,32 +35,26 @@ export class ProgressDisplay {
     onChanges: (changes: readonly ServiceChange[], refusal: string | undefined): void => {
       // After a refusal, the whole report follows at once.
       if (!this.#stdout.isTTY || !this.#options.isText || refusal !== undefined) return;
-      this.clear();
       this.#stdout.write(`${changesText({ name: this.#options.name, changes }, this.#options)}\n`);
       this.hasPrintedChanges = true;
     },
     onProgress: ({ trial, done, total }: Progress): void => {
-      const line = `${activityOf(trial)} (${done} of ${total} trials done) …`;
-      if (this.#stderr.isTTY) this.#replaceLine(line);
-      else if (this.#options.isLong) this.#stderr.write(`${terminalText(line)}\n`);
+      const line = `${activityOf(trial)} (${done} of ${total} trials done)`;
+      if (this.#stderr.isTTY) this.#line.show(line);
+      else if (this.#options.isLong) this.#stderr.write(`${terminalText(line)} …\n`);
     },
   };
 
-  constructor({ stdout, stderr }: { readonly stdout: Stream; readonly stderr: Stream }, options: Options) {
+  constructor({ stdout, stderr }: OutputStreams, options: Options) {
     this.#stdout = stdout;
     this.#stderr = stderr;
     this.#options = options;
-    this.#replaceLine(`${activityOf('release')} …`);
+    this.#line = new ProgressLine({ stdout, stderr });
+    this.#line.show(activityOf('release'));
   }
 
   /** Erases the progress line. */
   clear(): void {
-    this.#replaceLine('');
-  }
-
-  #replaceLine(line: string): void {
-    const { isTTY, columns = 0 } = this.#stderr;
-    // A line that wraps can't be erased.
-    if (isTTY) this.#stderr.write(`\r\u001b[K${terminalText(line).slice(0, columns > 0 ? columns - 1 : undefined)}`);
+    this.#line.clear();
   }
 }

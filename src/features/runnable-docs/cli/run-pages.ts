@@ -15,6 +15,7 @@ export async function runPages(
   cluster: Cluster,
   timeout: Micros,
   files: readonly HostFile[],
+  onProgress?: (count: { done: number; total: number }) => void,
 ): Promise<Map<Block, readonly Result[]>> {
   const lab = createLab(cluster.header, { publishes: false });
   const host = cluster.header.topology.hosts[0]!.name;
@@ -36,7 +37,9 @@ export async function runPages(
     hasNews = true;
   });
   for (const block of page) if (block && !isDiscouraged(block)) runner.add({ block, page, isUnattended: true });
+  const total = runner.jobs.length;
   for (runner.advance(); runner.jobs.length > 0; runner.advance()) {
+    onProgress?.({ done: total - runner.jobs.length, total });
     hasNews = false;
     await advanceTo(lab, lab.now + second / 2, () => hasNews);
     view = undefined;

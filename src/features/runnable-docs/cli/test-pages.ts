@@ -51,6 +51,8 @@ export interface TestOptions {
   readonly values?: ReadonlyMap<string, string>;
   /** For the first host. */
   readonly files?: readonly HostFile[];
+  /** Called again and again with the number of blocks that have run. */
+  readonly onProgress?: (count: { done: number; total: number }) => void;
 }
 
 export const isFailure = ({ status }: Entry): boolean => /^(?:failed|hung|outdated)$/.test(status);
@@ -249,7 +251,7 @@ export async function testPages(files: readonly PageFile[], options: TestOptions
     blocks.flat(),
     files.map(({ text }) => text).join('\n'),
   );
-  const results = await runPages(blocks.flat(), cluster, options.timeout, options.files ?? []);
+  const results = await runPages(blocks.flat(), cluster, options.timeout, options.files ?? [], options.onProgress);
   const entries = new Entries(
     options,
     cluster.header.topology.hosts.map(({ name }) => name),
