@@ -1,7 +1,7 @@
 /*
  * `node bench/open.ts`: how long the first visit of a page with a lab takes, from following a link until the lab is ready
  * and its shell has printed the prompt, compared with the first lesson. It also reports when the diagram is complete,
- * compared with that lesson's prompt. The pages of a round take turns, so their ratios mean something on a machine that
+ * when the terminal takes typing, and when an incident shows its alert, compared with that lesson's prompt. The pages of a round take turns, so their ratios mean something on a machine that
  * others use. Needs `npm run build`.
  *
  *   --latency 100     delays each response by this many milliseconds; may be repeated, and is 0 and 100 by default
@@ -40,23 +40,28 @@ const pages: Readonly<Record<string, (round: number) => string>> = {
   'a late step': () => 'rolling-updates/#on-your-own',
 };
 
+/** What else is timed, by the element that shows it. */
+const sights = { diagram: '.diagram[data-diagram]', typing: '.screen .xterm', alert: '.incident-report' } as const;
+type Sight = keyof typeof sights;
+
 declare global {
-  // The measured page sets this when it shows a complete diagram: milliseconds from the start of navigation.
-  var diagramTime: number | undefined;
+  // The measured page fills this in: milliseconds from the start of navigation.
+  var seenAt: Partial<Record<Sight, number>>;
 }
 
-function watchDiagram(): void {
+function watchFor(selectors: typeof sights): void {
+  globalThis.seenAt = {};
   const look = (): void => {
-    if (document.querySelector('.diagram[data-diagram]')) globalThis.diagramTime = performance.now();
-    else requestAnimationFrame(look);
+    for (const [sight, selector] of Object.entries(selectors))
+      if (document.querySelector(selector)) globalThis.seenAt[sight as Sight] ??= performance.now();
+    if (globalThis.seenAt.diagram === undefined || globalThis.seenAt.typing === undefined) requestAnimationFrame(look);
   };
   requestAnimationFrame(look);
 }
 
-interface Visit {
+/** Only an incident has an alert, and it may begin without a diagram. */
+interface Visit extends Partial<Record<Sight, number>> {
   readonly prompt: number;
-  /** NaN if the page begins without a diagram, as an incident may. */
-  readonly diagram: number;
   readonly scripts: number;
 }
 
@@ -79,14 +84,13 @@ async function firstVisit(folder: string, path: string, latency: number): Promis
   const page = await browser.newPage({ serviceWorkers: 'block' });
   try {
     await page.waitForTimeout(windowOpens);
-    await page.addInitScript(watchDiagram);
+    await page.addInitScript(watchFor, sights);
     const prompt = await timeToPrompt(page, `http://127.0.0.1:${(server.address() as AddressInfo).port}/en/${path}`);
     const { size } = scripts;
-    const diagram = await page
-      .waitForFunction(() => globalThis.diagramTime, undefined, { timeout: 3000, polling: 50 })
-      .then((time) => time.jsonValue())
+    await page
+      .waitForFunction(() => globalThis.seenAt.diagram, undefined, { timeout: 3000, polling: 50 })
       .catch(() => undefined);
-    return { prompt, diagram: diagram ?? NaN, scripts: size };
+    return { prompt, ...(await page.evaluate(() => globalThis.seenAt)), scripts: size };
   } finally {
     await page.close();
     server.close();
@@ -108,11 +112,11 @@ async function compare(latency: number): Promise<void> {
   console.log(`With ${latency} ms of latency:`);
   for (const { folder, name, visits } of cases) {
     const unit = median(cases.find((other) => other.folder === folder)!.visits.map(({ prompt }) => prompt));
-    const timeOf = (what: 'prompt' | 'diagram'): string => {
-      const time = median(visits.map((visit) => visit[what]));
-      return Number.isNaN(time) ? `no ${what}` : `${what} ${time.toFixed(0)} ms, ${(time / unit).toFixed(2)} times`;
-    };
-    console.log(`  ${folder}, ${name}: ${timeOf('prompt')}; ${timeOf('diagram')}; ${visits.at(-1)!.scripts} scripts`);
+    const times = (['prompt', ...Object.keys(sights)] as ('prompt' | Sight)[]).flatMap((what) => {
+      const seen = visits.flatMap((visit) => visit[what] ?? []);
+      return seen.length > 0 ? `${what} ${median(seen).toFixed(0)} ms, ${(median(seen) / unit).toFixed(2)} times` : [];
+    });
+    console.log(`  ${folder}, ${name}: ${times.join('; ')}; ${visits.at(-1)!.scripts} scripts`);
   }
 }
 
