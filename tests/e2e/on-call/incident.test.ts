@@ -81,6 +81,7 @@ testOnDisk('a hard incident closes the map, tests the repair, and asks for the c
   const [fault] = generateIncident(id).faults;
   const { question, events, looseEnds } = incidentDebriefWords.en;
   await page.goto(`/en/on-call/#incident=2-hard-${id.seed}`);
+  await expect(page.locator('.incident-report')).toHaveCSS('display', 'grid');
   await new HostTerminal(page, 'swarm-manager').expectPrompt(120_000);
   const map = page.locator('#upper-pane');
   await expect(map).toHaveText(w.map.closed + w.map.open);

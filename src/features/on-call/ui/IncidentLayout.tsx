@@ -5,7 +5,6 @@ import { LabContext } from '../../../ui/lab/context.tsx';
 import { LiveRegion } from '../../../ui/lab/accessibility/LiveRegion.tsx';
 import { PhoneBar } from '../../../ui/lab/PhoneBar.tsx';
 import { Tip } from '../../../ui/lab/terminal/notices/Tip.tsx';
-import './incident.css';
 import { LabPanes, TextSplitter } from '../../../ui/lab/LabPanes.tsx';
 import { WhySlot } from '../../../ui/lab/why/WhySlot.tsx';
 

@@ -14,7 +14,6 @@ import type { Chart, Piece } from '../../../ui/charts/chart.ts';
 import { TimeChart } from '../../../ui/charts/TimeChart.tsx';
 import { fill, type Locale } from '../../../ui/words/index.ts';
 import { incidentWords } from '../words/index.ts';
-import './traffic-graph.css';
 
 interface Props {
   locale: Locale;

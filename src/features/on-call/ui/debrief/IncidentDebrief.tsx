@@ -20,7 +20,6 @@ import { SecretsGate } from '../../../../ui/sharing/SecretsGate.tsx';
 import { secretWords } from '../../../../ui/words/sections/secret.ts';
 import { DebriefTimeline } from './DebriefTimeline.tsx';
 import { ShortestPath } from './ShortestPath.tsx';
-import './incident-review.css';
 
 interface Props {
   locale: Locale;

@@ -16,7 +16,6 @@ import { OnCallPage, useFocusOnChange } from '../OnCallPage.tsx';
 import { ShiftBriefing } from './ShiftBriefing.tsx';
 import { ShiftResult } from './ShiftResult.tsx';
 import { currentShift, type OpenShift } from './current-shift.ts';
-import './shift.css';
 
 interface Props {
   t: Messages;
