@@ -95,14 +95,20 @@ export function RecentFailures({ attempt }: { attempt: IncidentAttempt }): JSX.E
 }
 
 /** There are no requests to count until the lab is set up. It's redrawn for each of the set-up's commands. */
-function Summary({ attempt }: { attempt: IncidentAttempt }): JSX.Element {
-  const { locale, t } = useLab();
+function TrafficHeader({ attempt }: { attempt: IncidentAttempt }): JSX.Element {
+  const { locale } = useLab();
+  const w = incidentWords[locale].traffic;
   const share = attempt.setUpShare;
-  if (share !== undefined) return <Progress {...{ locale, share }} label={t.preparing} />;
-  return (
-    <>
-      <RecentFailures attempt={attempt} /> <span class="aside">{incidentWords[locale].traffic.recently}</span>
-    </>
+  return share === undefined ? (
+    <header>
+      <h2 class="grow">{w.title}</h2>
+      <RecentFailures attempt={attempt} /> <span class="aside">{w.recently}</span>
+    </header>
+  ) : (
+    <header>
+      <h2 class="grow">{w.settingUp}</h2>
+      <Progress {...{ locale, share }} label={w.settingUp} />
+    </header>
   );
 }
 
@@ -112,10 +118,7 @@ function Traffic({ attempt, legend }: { attempt: IncidentAttempt; legend: readon
   const { traffic, record } = attempt;
   return (
     <section class="box">
-      <header>
-        <h2 class="grow">{w.title}</h2>
-        <Summary attempt={attempt} />
-      </header>
+      <TrafficHeader attempt={attempt} />
       <TrafficGraph
         {...{ locale, legend }}
         periods={traffic?.periods ?? []}

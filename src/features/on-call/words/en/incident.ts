@@ -23,6 +23,7 @@ export const incident = {
   traffic: {
     lastFailure: 'Latest failed request',
     title: 'Failed requests',
+    settingUp: 'Setting up',
     recently: 'last 30 s',
     now: 'now',
     none: 'No requests have been counted yet.',

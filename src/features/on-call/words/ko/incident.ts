@@ -23,6 +23,7 @@ export const incident: typeof en.incident = {
   traffic: {
     lastFailure: '최근 실패한 요청',
     title: '실패한 요청',
+    settingUp: '준비 중',
     recently: '최근 30초',
     now: '지금',
     none: '아직 집계된 요청이 없어요.',
