@@ -48,6 +48,7 @@ export function ReplayPlayer(props: Props): JSX.Element {
     return new ReplayWhy(player, script, emulator.run);
   });
   const { player } = why;
+  useEffect(() => () => why.progress.stop(), [why]);
   useLayoutEffect(() => {
     player.extend(run);
     const last = run.isComplete ? run.until : recording.end;
