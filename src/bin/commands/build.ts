@@ -36,8 +36,7 @@ if ([...editions.course.references.keys(), 'guide', 'challenges'].includes(topFo
   fail(`${out.path} is inside one of the course's lessons. Choose another folder with --out.`);
 if (topFolder === 'files')
   fail(`${out.path} is where the course keeps the files for its hosts. Choose another folder with --out.`);
-progress.show('Proving the lessons');
-const isProven = await proveLessons(editions.course, folder);
+const isProven = await proveLessons(editions.course, progress, folder);
 const toolkit = await requireToolkit();
 const site = siteOf(folder, editions, toolkit, address);
 try {

@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { exerciseFiles, proveExercise } from '../shared/exercise-files.ts';
 import { fail, readOptions } from '../../cli/options.ts';
+import { ProgressLine } from '../../cli/progress-line.ts';
 import { ownOptions } from '../shared/own-labs.ts';
 import { isCourseFolder, isPageWithoutLabs, pagesAt, provePages } from '../shared/prove-pages.ts';
 import { proveCourse, targetOf } from '../shared/prove-course.ts';
@@ -46,7 +47,7 @@ const inputs = (chosen.length > 0 ? chosen : paths).map((path) => {
 });
 
 for (const target of inputs.flatMap((each) => each.target ?? []))
-  if (!(await proveCourse(target))) process.exitCode = 1;
+  if (!(await proveCourse(target, new ProgressLine()))) process.exitCode = 1;
 const allPages = inputs.flatMap((each) => each.pages ?? []);
 if (allPages.length > 0 && !(await provePages(allPages, values))) process.exitCode = 1;
 for (const file of inputs.flatMap(({ exercises }) => exercises)) {

@@ -1,5 +1,6 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
+import type { ProgressLine } from '../../cli/progress-line.ts';
 import { isLabFile } from '../../course/files/lab-file-folder.ts';
 import { CourseError, type Course } from '../../course/index.ts';
 import { warningLine } from '../../course/mistakes.ts';
@@ -40,18 +41,27 @@ function folderTarget(folder: string): ProofTarget | undefined {
 }
 
 /** Proves a course, or one folder in it, and prints a line for each lesson. Returns whether they all passed. */
-export async function proveCourse({ root, only }: ProofTarget): Promise<boolean> {
+export async function proveCourse({ root, only }: ProofTarget, progress: ProgressLine): Promise<boolean> {
+  progress.show('Reading the course');
   const { course, warnings = [] } = (await printMistakes(() => new CourseReader(root, { only }).read())) ?? {};
   for (const warning of warnings) process.stdout.write(`${warningLine(warning)}\n`);
-  return course !== undefined && proveLessons(course, root, only);
+  return course !== undefined && proveLessons(course, progress, root, only);
 }
 
 /** Like `proveCourse`, for a course that has been read already. */
-export async function proveLessons(course: Course, root: string, path = root): Promise<boolean> {
+export async function proveLessons(
+  course: Course,
+  progress: ProgressLine,
+  root: string,
+  path = root,
+): Promise<boolean> {
+  const activity = 'Proving the lessons';
+  progress.show(activity);
   let [allPassed, isEmpty] = [true, path !== root];
   for await (const { lesson, path: folder, mistakes, warnings, results } of proveEach(course, root, {
     only: path,
     threadsFor,
+    onProgress: (done, total) => progress.show(activity, { done, total }),
   })) {
     const hasChecks = lesson.steps.some(({ checks }) => checks.length > 0);
     const result = hasChecks ? 'every step starts unsolved and can be solved' : 'no mistakes, and no checks yet';
@@ -60,6 +70,7 @@ export async function proveLessons(course: Course, root: string, path = root): P
       process.stdout.write(`${[`${folder}: ${result}`, ...results].join('\n  ')}\n`);
     else allPassed = false;
   }
+  progress.clear();
   if (isEmpty) process.stdout.write(`${path}: a lesson needs a text file, such as en.md or en.mdx\n`);
   return allPassed && !isEmpty;
 }

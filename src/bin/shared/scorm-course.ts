@@ -49,9 +49,8 @@ export async function packCourse(
   const course = { ...(translations.get(language) ?? main), languages: [language] };
   const only = folder === path ? undefined : lessonAt(path, course, folder);
   const toolkit = await requireToolkit();
-  progress.show('Proving the lessons');
   // A lesson without a folder is one of ours, which are proven already.
-  if (existsSync(path) && !(await proveLessons(main, folder, path))) return undefined;
+  if (existsSync(path) && !(await proveLessons(main, progress, folder, path))) return undefined;
 
   const site = siteOf(folder, { course, translations: new Map() }, toolkit);
   const read = async (file: string): Promise<Uint8Array> => Buffer.from((await site.read(`embed/v1/${file}`))!);
