@@ -4,9 +4,22 @@ import { strFromU8, unzipSync } from 'fflate';
 import { violations } from '../../support/axe.ts';
 import { lessonEditorWords, workshopWords } from '../../../src/features/workshop/words/index.ts';
 import { exampleIn } from '../../../src/features/workshop/ui/editor/example.ts';
+import { common } from '../../../src/ui/words/en/index.ts';
 import { test } from '../fixtures.ts';
 
 const [w, words] = [workshopWords.en, lessonEditorWords.en];
+
+test('the proof that Export has started can be canceled', async ({ page }) => {
+  await page.goto('/en/workshop/#exercise');
+  await expect(page.getByText(words.noMistakes)).toBeVisible();
+  // The proof's worker never starts, so only Cancel can end it.
+  await page.evaluate(() => (Worker.prototype.postMessage = () => undefined));
+  await page.getByRole('button', { name: words.export, exact: true }).click();
+  const cancel = page.locator('.findings').getByRole('button', { name: common.cancel });
+  await cancel.click();
+  await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))));
+  await expect(cancel).toHaveCount(0);
+});
 
 test('an exercise is written, checked, tried and taken away', async ({ page }) => {
   await page.goto('/en/workshop/#exercise');

@@ -17,12 +17,14 @@ import { mistakesOf } from './Findings.tsx';
 export default function ExerciseExport(props: EditorProps): JSX.Element {
   const { session, locale } = props;
   const w = workshopWords[locale];
-  const source = exerciseIn(session.draft.value) ?? '';
+  const draft = session.draft.value;
+  const source = exerciseIn(draft) ?? '';
   const proof = session.proof.value;
   const hasBeenRead = session.reading.value?.lesson?.exercise?.source === source;
+  // Once for each draft, so that a canceled proof stays canceled.
   useEffect(() => {
-    if (hasBeenRead && proof === undefined) session.prove();
-  }, [session, hasBeenRead, proof]);
+    if (hasBeenRead && session.proof.peek() === undefined) session.prove();
+  }, [session, hasBeenRead, draft]);
   // Readers only get what has passed its proof.
   const checked = typeof proof === 'object' && proof.mistakes.length === 0 ? proof.lesson?.exercise?.source : undefined;
   const exercise = useMemo(() => draftFrom(checked ?? ''), [checked]);
