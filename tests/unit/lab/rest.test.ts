@@ -28,9 +28,20 @@ test('a container gets to the end of its sleep, unless that is hours away', asyn
   expect((await quietAfter('docker run -d alpine sleep 1d')).seconds).toBeLessThanOrEqual(15);
 });
 
-test('a loop gets one round, after which it is routine', async () => {
+test.each([
+  `alpine sh -c 'for i in 1 2 3 4 5 6; do sleep 5; done; exit 1'`,
+  `python python -c 'import time\nfor i in range(6): time.sleep(5)'`,
+  'alpine ping -c 30 127.0.0.1',
+  'curlimages/curl --retry 5 --retry-connrefused 127.0.0.1:1',
+])('a loop gets to its end: %s', async (program) => {
+  expect(containerOf((await quietAfter(`docker run -d ${program}`)).lab).state).toBe('exited');
+});
+
+test('an endless loop gets ten minutes, after which it is routine', async () => {
   const loop = `docker run -d -v logs:/logs alpine sh -c 'while sleep 60; do echo round >> /logs/all; done'`;
-  expect((await quietAfter(loop)).lab.view().hosts[host]!.volumeFiles).toEqual({ 'logs/all': 'round\n' });
+  const { lab, seconds } = await quietAfter(loop);
+  expect(lab.view().hosts[host]!.volumeFiles).toEqual({ 'logs/all': 'round\n'.repeat(9) });
+  expect(seconds).toBeLessThan(610);
 });
 
 test('a health check counts all of its failures', async () => {
