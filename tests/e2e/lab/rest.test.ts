@@ -8,12 +8,13 @@ import { HostTerminal } from '../host-terminal.ts';
 async function waitAMinute(page: Page): Promise<void> {
   const until = await page.evaluate(() => {
     const { lab } = document.labPage!;
-    lab.advanceTo(lab.run!.now + 60_000_000);
-    return lab.run!.now + 61_000_000;
+    const time = lab.run!.now + 60_000_000;
+    lab.advanceTo(time);
+    return time;
   });
   await page.waitForFunction((time) => {
     const { lab } = document.labPage!;
-    return lab.isResting || lab.run!.now > time;
+    return lab.run!.now >= time + (lab.isResting ? 0 : 1_000_000);
   }, until);
 }
 
@@ -22,11 +23,19 @@ test('a settled lab rests until the next key, unless the learner keeps it runnin
   const terminal = new HostTerminal(page, 'swarm-manager');
   await terminal.expectPrompt();
   const sign = page.getByRole('button', { name: en.resting });
-  await expect.poll(() => waitAMinute(page).then(() => sign.isVisible())).toBe(true);
+  // The step's checks may keep the clock running for a moment, and say so only after the first minute.
+  const letRest = async (): Promise<void> => {
+    await waitAMinute(page);
+    await expect.poll(() => waitAMinute(page).then(() => sign.isVisible())).toBe(true);
+  };
+  await letRest();
   expect(await violations(page, { within: '.time' })).toEqual([]);
 
   expect(await terminal.output('echo awake')).toContain('awake');
-  await waitAMinute(page);
+  await expect(sign).toHaveCount(0);
+  const { height } = (await page.locator('.time').boundingBox())!;
+  await letRest();
+  expect(await page.locator('.time').boundingBox()).toMatchObject({ height });
   await sign.press('Enter');
   await expect(page.locator('.time :focus')).toBeVisible();
   await waitAMinute(page);

@@ -15,18 +15,20 @@ export function RestSign({ t }: { t: Messages }): JSX.Element | null {
   const keepRunning = (button: HTMLElement): void => {
     lab.time.keepRunning('learner', true);
     // The button is about to go away, and would take the focus with it.
-    button.parentElement!.querySelector<HTMLElement>('.more-menu > button')?.focus();
+    button.closest('.time')!.querySelector<HTMLElement>('.more-menu > button')?.focus();
   };
   return (
-    <button
-      type="button"
-      class="btn s speed resting"
-      aria-label={`${t.resting}. ${t.aboutResting}`}
-      title={t.aboutResting}
-      onClick={({ currentTarget }) => keepRunning(currentTarget)}
-    >
-      <Icon name="asleep" size={14} />
-      <span>{t.resting}</span>
-    </button>
+    <div class="resting">
+      <button
+        type="button"
+        class="btn s quiet"
+        aria-label={`${t.resting}. ${t.aboutResting}`}
+        title={t.aboutResting}
+        onClick={({ currentTarget }) => keepRunning(currentTarget)}
+      >
+        <Icon name="asleep" size={14} />
+        <span>{t.resting}</span>
+      </button>
+    </div>
   );
 }

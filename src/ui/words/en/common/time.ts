@@ -3,7 +3,7 @@ export const time = {
   showTime: 'Clock and timeline',
   pause: 'Pause',
   resume: 'Resume',
-  resting: 'Resting',
+  resting: 'Clock resting',
   aboutResting: 'Nothing is changing, so the clock waits until you do something. Press to keep it running.',
   step: 'Step one event',
   speed: 'Speed',
