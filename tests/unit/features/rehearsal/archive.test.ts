@@ -1,9 +1,9 @@
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempDisposableSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempDisposableSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { archiveOf } from '../../../../src/features/rehearsal/ui/state/archive.ts';
 import { converted, shop } from '../../convert/project.ts';
 
@@ -17,23 +17,70 @@ test('a download has neither a password nor its own key, so it may end up in Git
   expect(text.join('\n')).not.toMatch(new RegExp(`tr0ub4dor|the key of the site|Hello, world|${key}`));
 });
 
-test('variables.sh unpacks the passwords with the right key, and only asks once', () => {
-  using folder = mkdtempDisposableSync(join(tmpdir(), 'download-'));
+/** An unzipped download of the shop. */
+function unzipped() {
+  const folder = mkdtempDisposableSync(join(tmpdir(), 'download-'));
   const conversion = converted(shop);
   for (const [path, content] of Object.entries(downloaded(conversion))) {
     mkdirSync(dirname(join(folder.path, path)), { recursive: true });
     writeFileSync(join(folder.path, path), content);
   }
   const cwd = join(folder.path, 'swarm');
-  const load = (input: string): string =>
-    spawnSync('bash', ['-c', '. ./variables.sh && echo "loaded $GREETING"'], { cwd, input, encoding: 'utf8' }).stdout;
-  expect(conversion.file('DEPLOY.md')).toContain('asks for the key');
-  expect([load('wrong\n'), load('')]).toEqual(['', '']);
-  expect([load(`${key}\n`), load('')]).toEqual(Array(2).fill('loaded Hello, world\n'));
-  for (const { path } of conversion.files.filter(({ isPrivate }) => isPrivate)) {
-    expect(readFileSync(join(cwd, path), 'utf8')).toBe(conversion.file(path));
-    expect(statSync(join(cwd, path)).mode & 0o777).toBe(0o600);
-  }
+  const contents = () =>
+    readdirSync(folder.path, { recursive: true, encoding: 'utf8' }).map((name) => {
+      const path = join(folder.path, name);
+      return [name, statSync(path).isFile() && readFileSync(path, 'base64')];
+    });
+  return { conversion, cwd, contents, [Symbol.dispose]: folder.remove };
+}
+
+const load = '. ./variables.sh && echo "loaded $GREETING"';
+const prompt = 'Key from the download page: ';
+
+describe.for(['bash', 'dash', 'zsh'].filter((shell) => !spawnSync(shell, ['-c', ':']).error))('in %s', (shell) => {
+  const run = (cwd: string, command: string, input: string) =>
+    spawnSync(shell, ['-c', command], { cwd, input, encoding: 'utf8' });
+
+  test.for([`${key}\n`, key, ` \t${key} \r\n`])(
+    'variables.sh unpacks the passwords with %j, and asks once',
+    (input) => {
+      using download = unzipped();
+      const { conversion, cwd } = download;
+      expect(conversion.file('DEPLOY.md')).toContain('asks for the key');
+      expect(run(cwd, `set -eu; ${load}`, input)).toMatchObject({ stdout: 'loaded Hello, world\n', stderr: prompt });
+      expect(run(cwd, load, '')).toMatchObject({ stdout: 'loaded Hello, world\n', stderr: '' });
+      for (const { path } of conversion.files.filter(({ isPrivate }) => isPrivate)) {
+        expect(readFileSync(join(cwd, path), 'utf8')).toBe(conversion.file(path));
+        expect(statSync(join(cwd, path)).mode & 0o777).toBe(0o600);
+      }
+      expect(new Set(readdirSync(cwd))).toEqual(new Set(conversion.files.map(({ path }) => path.split('/')[0])));
+    },
+  );
+
+  test.for([
+    ['a wrong key', load, 'oops\n', 'key is wrong. Try again'],
+    ['no key', load, '', 'key is wrong. Try again'],
+    ['a wrong key under set -e', `set -eu; . ./variables.sh; echo loaded`, 'oops\n', 'key is wrong. Try again'],
+    ['executing it', `${shell} variables.sh`, 'oops\n', 'instead of running it'],
+    ['executing it from another folder', `cd .. && ${shell} swarm/variables.sh`, `${key}\n`, 'instead of running it'],
+    ['loading it from another folder', 'cd .. && . swarm/variables.sh', `${key}\n`, "isn't in the current folder"],
+    ['a missing openssl', `PATH=$PWD; ${load}`, `${key}\n`, 'needs openssl'],
+    ['an old openssl', `openssl() { return 1; }; ${load}`, `${key}\n`, 'OpenSSL 1.1.1 or newer'],
+    ['a full disk', `tar() { command tar "$@"; echo 'No space' >&2; return 2; }; ${load}`, `${key}\n`, 'No space'],
+  ] as const)('%s changes nothing, and one line says why', ([, command, input, cause]) => {
+    using download = unzipped();
+    const before = download.contents();
+    const { status, stdout, stderr } = run(download.cwd, command, input);
+    expect(download.contents()).toEqual(before);
+    expect(stderr.trimEnd().split('\n')).toEqual([expect.stringContaining(cause)]);
+    expect(stdout).toBe('');
+    expect(status).not.toBe(0);
+  });
+
+  test('after a wrong key, the same shell takes the right one', () => {
+    using download = unzipped();
+    expect(run(download.cwd, `${load}; ${load}`, `oops\n${key}\n`).stdout).toBe('loaded Hello, world\n');
+  });
 });
 
 test('an app without variables or secrets needs no key', () => {
