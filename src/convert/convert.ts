@@ -2,6 +2,7 @@ import { say, type Text, type Values } from '../i18n/text.ts';
 import { withoutUnused } from '../lab/rules/compose-project.ts';
 import { withoutSecrets } from '../sharing/secrets/index.ts';
 import { projectIn, relative } from './folder.ts';
+import { guideText } from './output/advice.ts';
 import { labelCommands, networkCommands } from './output/commands.ts';
 import { guide } from './output/guide.ts';
 import { keptFile, outsideFile } from './output/overrides.ts';
@@ -133,18 +134,21 @@ export function convert(folder: Folder, given: Options = {}): Conversion | Refus
   ];
   const kept = keptFile(plan);
   const ignoreFile = ignored.map((path) => `/${path}\n`).join('');
+  const stack = stackFile(plan, open);
+  const guideParts = guide(plan, changes, { isCopied, isRemote });
   return {
     ok: true,
     name: plan.name,
     files: [
-      file('stack.yml', stackFile(plan, open)),
-      file('DEPLOY.md', guide(plan, changes, { isCopied, isRemote })),
+      file('stack.yml', stack),
+      file('DEPLOY.md', guideText(guideParts, stack)),
       file('variables.sh', variables.text, true),
       file('.gitignore', ignoreFile),
       ...(work.outside.size > 0 ? [file('outside.yml', outsideFile(plan))] : []),
       ...(kept === undefined ? [] : [file('kept.yml', kept)]),
       ...plan.files,
     ],
+    guide: guideParts,
     hasPasswords: plan.hasPasswords,
     changes,
     open,

@@ -82,11 +82,25 @@ export interface OutputFile {
   readonly isPrivate: boolean;
 }
 
+/** An entry of a list in DEPLOY.md that an edit of stack.yml can make obsolete. */
+export interface Advice {
+  readonly kind: ChangeKind;
+  /** Its name in the stack. */
+  readonly service: string;
+  /** Markdown. */
+  readonly line: string;
+}
+
+/** A block of Markdown, or a list of advice. */
+export type GuidePart = string | { readonly introduction: string; readonly advice: readonly Advice[] };
+
 export interface Conversion {
   readonly ok: true;
   /** The stack's name. */
   readonly name: string;
   readonly files: readonly OutputFile[];
+  /** DEPLOY.md in parts, from which `guideText` writes it for an edited stack.yml. */
+  readonly guide: readonly GuidePart[];
   /** Whether the private files hold anything of the project's: a variable's value or a secret. */
   readonly hasPasswords: boolean;
   /** Open decisions come first. */

@@ -3,8 +3,9 @@ import { registryOf } from '../../lab/rules/workloads.ts';
 import { shellWord } from '../../shell/shell-word.ts';
 import { markdownBlock, markdownText } from '../../text/escape.ts';
 import type { Plan } from '../plan.ts';
-import type { Change } from '../types.ts';
+import type { Change, GuidePart } from '../types.ts';
 import { guideWords as words } from '../words/guide.ts';
+import { isAdvice } from './advice.ts';
 import {
   buildCommands,
   chain,
@@ -26,14 +27,14 @@ export interface Route {
   readonly isRemote: boolean;
 }
 
-/** DEPLOY.md. */
-export function guide(plan: Plan, changes: readonly Change[], { isCopied, isRemote }: Route): string {
+/** The parts of DEPLOY.md. */
+export function guide(plan: Plan, changes: readonly Change[], { isCopied, isRemote }: Route): GuidePart[] {
   const { name, work, options } = plan;
   const { language = 'en', registry } = options;
   const text = (template: Text): string => say(template, { stack: name })[language];
   const step = (template: Text, commands: readonly string[]): string[] =>
     commands.length > 0 ? [text(template), markdownBlock(commands.join('\n'), 'sh').trimEnd()] : [];
-  const section = (title: Text, ...parts: readonly string[][]): string[] => [
+  const section = (title: Text, ...parts: readonly GuidePart[][]): GuidePart[] => [
     `## ${text(title)}`,
     ...(parts.flat().length > 0 ? parts.flat() : [text(words.nothing)]),
   ];
@@ -52,7 +53,10 @@ export function guide(plan: Plan, changes: readonly Change[], { isCopied, isRemo
   const deploy = plan.drafts.size > 0 ? [deployCommand(plan)] : [];
   const services = [...plan.drafts.keys()].map((each) => `${name}_${plan.serviceName(each)}`);
   const outside = [...work.outside].join(' ');
-  const parts = [
+  const advice = changes
+    .filter(({ kind }) => isAdvice(kind))
+    .map((change) => ({ kind: change.kind, service: plan.serviceName(change.service!), line: item(change) }));
+  return [
     `# ${text(words.title)}`,
     ...listOf(
       words.open,
@@ -128,10 +132,7 @@ export function guide(plan: Plan, changes: readonly Change[], { isCopied, isRemo
           )
         : step(words.releaseFile, deploy.length > 0 ? chain([load, ...deploy]) : []),
       firstJobCommands(plan).length > 0 ? [text(words.failedJob)] : [],
-      listOf(
-        words.beforeRelease,
-        changes.filter(({ kind }) => kind === 'needs-health-check' || kind === 'stop-first' || kind === 'job'),
-      ),
+      [{ introduction: text(words.beforeRelease), advice }],
       [text(words.graceful)],
     ),
     ...section(
@@ -146,5 +147,4 @@ export function guide(plan: Plan, changes: readonly Change[], { isCopied, isRemo
       ),
     ),
   ];
-  return `${parts.join('\n\n')}\n`;
 }

@@ -1,6 +1,7 @@
 import { databaseName, isDatabaseServer, oneOffJobNames } from '../../lab/rules/workloads.ts';
 import { mapAt, type Draft, type Plan } from '../plan.ts';
 import { unbuilt } from './data-folders.ts';
+import { hasWorkingCheck } from './health-check.ts';
 import { copied } from './settings.ts';
 
 /* When a service's tasks start, restart and get replaced. */
@@ -83,9 +84,7 @@ function updates(plan: Plan, draft: Draft): void {
   if (!canOverlap || !isServer || update?.order) return;
   deploy['update_config'] = { order: 'start-first', failure_action: 'rollback', ...mapAt(deploy, 'update_config') };
   deploy['rollback_config'] = { order: 'start-first', ...mapAt(deploy, 'rollback_config') };
-  const hasCheck = spec.healthcheck && !mapAt(out, 'healthcheck')['disable'];
-  const isIdle = /^((\/usr)?\/bin\/)?(true|exit 0)$/.test(spec.healthcheck?.test?.slice(1).join(' ') ?? '');
-  plan.note(hasCheck && !isIdle ? 'start-first' : 'needs-health-check', path);
+  plan.note(hasWorkingCheck(spec.healthcheck) ? 'start-first' : 'needs-health-check', path);
 }
 
 export function convertLifecycle(plan: Plan, draft: Draft): void {

@@ -116,10 +116,7 @@ export const guideWords = {
     '`stack.yml`을 커밋해 두고, 이미지 태그나 `configs/`의 파일을 고친 뒤 다시 배포하세요.',
     "Commit `stack.yml`. Then change an image's tag or a file in `configs/`, and deploy again.",
   ),
-  beforeRelease: text(
-    '변환한 그대로의 `stack.yml`에서는 다음을 주의하세요.',
-    'With `stack.yml` as it was converted, keep this in mind:',
-  ),
+  beforeRelease: text('릴리스할 때는 다음을 주의하세요.', 'Keep this in mind when you release:'),
   graceful: text(
     '요청을 하나도 잃지 않으려면 앱이 SIGTERM을 받았을 때 처리 중인 요청을 끝내야 해요. 잠시 두 버전이 함께 돌기 때문에 스키마도 양쪽에 맞아야 하고요.',
     'To lose no requests, an app also has to finish those in progress when it gets SIGTERM. Both versions run side by side for a moment, so the schema has to suit both.',

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
 import { describe, expect, test } from 'vitest';
+import { parseDocument } from 'yaml';
 import { archiveOf } from '../../../../src/features/rehearsal/ui/state/archive.ts';
 import { converted, shop } from '../../convert/project.ts';
 
@@ -87,4 +88,46 @@ test('an app without variables or secrets needs no key', () => {
   const conversion = converted('services: { web: { image: "nginx:1.27" } }');
   expect(strFromU8(downloaded(conversion)['swarm/variables.sh']!)).toBe(conversion.file('variables.sh'));
   expect(conversion.file('DEPLOY.md')).not.toContain('asks for the key');
+});
+
+describe("DEPLOY.md's advice for a release", () => {
+  const conversion = converted(`services:
+  web: { image: 'nginx:1.27', ports: ['80:80'] }
+  the.api: { image: 'nginx:1.27', ports: ['81:80'] }
+  db: { image: 'postgres:17', volumes: ['data:/var/lib/postgresql/data'] }
+  migrate: { image: 'shop:1', restart: 'no' }
+volumes: { data: }`);
+  const all = ['web', 'the.api', 'db', 'migrate'];
+  const guideWith = (stack: string): string =>
+    strFromU8(unzipSync(archiveOf(conversion, stack, key))['swarm/DEPLOY.md']!);
+  const advised = (stack: string): string[] => all.filter((name) => guideWith(stack).includes(`\n- ${name}: `));
+
+  test.for([
+    ['web.healthcheck', { test: ['CMD', 'curl', '-f', 'localhost'] }, 'web'],
+    ['web.healthcheck', { test: 'curl -f localhost' }, 'web'],
+    ['the-api.healthcheck', { test: 'curl -f localhost' }, 'the.api'],
+    ['web.deploy.update_config.order', 'stop-first', 'web'],
+    ['db.deploy.update_config.order', 'start-first', 'db'],
+    ['migrate.deploy.mode', 'replicated', 'migrate'],
+    ['web.healthcheck', { test: 'exit 0' }, undefined],
+    ['web.healthcheck', { test: ['NONE'] }, undefined],
+    ['web.healthcheck', { disable: true }, undefined],
+    ['web.healthcheck', null, undefined],
+    ['web.deploy.replicas', 2, undefined],
+    ['db.deploy.update_config', null, undefined],
+  ] as const)('with %s set to %j, it leaves out %s', ([path, value, dropped]) => {
+    const stack = parseDocument(conversion.file('stack.yml'));
+    stack.setIn(['services', ...path.split('.')], value);
+    expect(advised(String(stack))).toEqual(all.filter((name) => name !== dropped));
+  });
+
+  test('has no introduction once nothing is left', () => {
+    expect(guideWith(conversion.file('stack.yml'))).toBe(conversion.file('DEPLOY.md'));
+    expect(conversion.file('DEPLOY.md')).toMatch(/in mind/);
+    expect(guideWith('services: { other: { image: nginx } }')).not.toMatch(/in mind|\n\n\n/);
+  });
+
+  test.for(['services: [', '', 'services: *lost'])('stays whole if stack.yml is %j', (stack) => {
+    expect(advised(stack)).toEqual(all);
+  });
 });

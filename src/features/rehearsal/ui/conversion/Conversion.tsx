@@ -126,8 +126,8 @@ export function Compared(): JSX.Element {
 }
 
 /** The list of changes and DEPLOY.md. */
-export function ConversionDetails({ converted: { changes, beside } }: { converted: Converted }): JSX.Element {
-  const { locale, w } = useRehearsal();
+export function ConversionDetails({ converted: { changes, guide } }: { converted: Converted }): JSX.Element {
+  const { session, locale, w } = useRehearsal();
   const [hasOpened, setOpened] = useState(false);
   return (
     <>
@@ -136,7 +136,7 @@ export function ConversionDetails({ converted: { changes, beside } }: { converte
         <ChangeList changes={changes} />
       </Folded>
       <Folded {...w.project.guide} onToggle={() => setOpened(true)}>
-        {hasOpened && <Guide text={beside['DEPLOY.md'] ?? ''} t={commonWords[locale]} />}
+        {hasOpened && <Guide parts={guide} stack={session.draft.value.stack} t={commonWords[locale]} />}
       </Folded>
     </>
   );

@@ -3,6 +3,8 @@ import { useMemo } from 'preact/hooks';
 import type { ComponentChildren, JSX } from 'preact';
 import remarkParse from 'remark-parse';
 import { unified } from 'unified';
+import type { GuidePart } from '../../../../convert/index.ts';
+import { guideText } from '../../../../convert/output/advice.ts';
 import type { Messages } from '../../../../ui/words/index.ts';
 import { Snippet } from '../parts.tsx';
 
@@ -25,6 +27,14 @@ function drawn(node: Nodes): ComponentChildren {
 }
 
 /** DEPLOY.md, with a Copy button for each block of commands. */
-export default function Guide({ text }: { text: string; t: Messages }): JSX.Element {
+export default function Guide({
+  parts,
+  stack,
+}: {
+  parts: readonly GuidePart[];
+  stack: string;
+  t: Messages;
+}): JSX.Element {
+  const text = useMemo(() => guideText(parts, stack), [parts, stack]);
   return <div class="deploy-guide">{useMemo(() => drawn(unified().use(remarkParse).parse(text)), [text])}</div>;
 }

@@ -1,0 +1,13 @@
+/** A service's `healthcheck`, in a project or in a stack file. */
+export interface HealthCheck {
+  readonly test?: unknown;
+  readonly disable?: unknown;
+}
+
+/** Whether there is a check that can fail. One without a `test` adjusts the image's. */
+export function hasWorkingCheck(check: HealthCheck | null | undefined): boolean {
+  if (!check || check.disable) return false;
+  const test: readonly unknown[] = Array.isArray(check.test) ? check.test : ['CMD-SHELL', check.test];
+  const [form, ...command] = test;
+  return form !== 'NONE' && !/^((\/usr)?\/bin\/)?(true|exit 0)$/.test(command.join(' '));
+}
