@@ -38,7 +38,9 @@ function unzipped() {
 const load = '. ./variables.sh && echo "loaded $GREETING"';
 const prompt = 'Key from the download page: ';
 
-describe.for(['bash', 'dash', 'zsh'].filter((shell) => !spawnSync(shell, ['-c', ':']).error))('in %s', (shell) => {
+const shells = ['bash', 'dash', 'zsh'].filter((shell) => process.env['CI'] ?? !spawnSync(shell, ['-c', ':']).error);
+
+describe.for(shells)('in %s', (shell) => {
   const run = (cwd: string, command: string, input: string) =>
     spawnSync(shell, ['-c', command], { cwd, input, encoding: 'utf8' });
 
