@@ -9,7 +9,7 @@ import { test } from '../fixtures.ts';
 
 const [w, words] = [workshopWords.en, lessonEditorWords.en];
 
-test('the proof that Export has started can be canceled', async ({ page }) => {
+test('the proof that Export has started can be cancelled', async ({ page }) => {
   await page.goto('/en/workshop/#exercise');
   await expect(page.getByText(words.noMistakes)).toBeVisible();
   // The proof's worker never starts, so only Cancel can end it.

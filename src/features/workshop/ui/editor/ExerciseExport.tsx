@@ -21,7 +21,7 @@ export default function ExerciseExport(props: EditorProps): JSX.Element {
   const source = exerciseIn(draft) ?? '';
   const proof = session.proof.value;
   const hasBeenRead = session.reading.value?.lesson?.exercise?.source === source;
-  // Once for each draft, so that a canceled proof stays canceled.
+  // Once for each draft, so that a cancelled proof stays cancelled.
   useEffect(() => {
     if (hasBeenRead && session.proof.peek() === undefined) session.prove();
   }, [session, hasBeenRead, draft]);
