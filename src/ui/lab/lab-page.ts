@@ -152,11 +152,11 @@ export class LabPage {
       lesson?.challenge &&
       new ChallengeAttempt(lesson.challenge, lab, this.lesson!, this.transcript, new SafeStore(this.store.values));
     this.ownFiles = lesson?.content.project && new OwnFiles(lesson.content, new SafeStore(this.store.values));
-    const folder = lab.isReadOnly ? undefined : lesson?.content.project?.folder;
+    const project = lab.isReadOnly ? undefined : lesson?.content.project;
     // Only projects need its code. The page reports it if that can't be fetched.
-    if (folder !== undefined)
+    if (project)
       import('../project/tested-files.ts').then(
-        ({ TestedFiles }) => (this.#testedFiles.value = new TestedFiles(this, folder)),
+        ({ TestedFiles }) => (this.#testedFiles.value = new TestedFiles(this, project.folder)),
         () => undefined,
       );
     this.editor = new Editor(lab, this.layout, this.announcer, t);

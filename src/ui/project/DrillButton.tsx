@@ -1,19 +1,18 @@
 import type { JSX } from 'preact';
-import { mayChangeResults } from '../../lab/script/effective-input.ts';
 import { drillOf } from '../../lessons/model/drills.ts';
 import { Icon } from '../controls/icons.tsx';
 import { useLab } from '../lab/context.tsx';
+import { isTesting } from './stale-results.ts';
 
 /** Starts a step's drills, and counts those that are done. */
 export function DrillButton({ step }: { step: string }): JSX.Element {
-  const { lab, lesson: runner, t } = useLab();
+  const page = useLab();
+  const { lab, lesson: runner, t } = page;
   const results = runner?.resultsOf(step);
   const checks = runner?.lesson.steps[runner.indexOf(step)]?.checks ?? [];
   const drills = results?.verdicts.filter((_, i) => drillOf(checks[i]!)) ?? [];
   const done = drills.filter(({ result }) => result?.drill).length;
-  // After a change, a new test may take the place of the one that is under way.
-  const isUnchanged = lab.lines.findLast(({ input }) => mayChangeResults(input))?.input.type === 'drill.request';
-  const isRunning = isUnchanged && drills.some(({ result }) => result && !result.drill);
+  const isRunning = isTesting(page, results?.verdicts ?? []);
   const canRun = results !== undefined && !isRunning;
   return (
     <button

@@ -16,7 +16,7 @@ import { ReportButton } from './ReportButton.tsx';
 import { RequirementRow, type LinkTo } from './RequirementRow.tsx';
 import { isAwaited, obstacleIn, requirementsOf, untested, type Requirement } from './requirements.ts';
 import { sharedTest } from './shared-test.ts';
-import { stalenessOf } from './stale-results.ts';
+import { changeSince, isTesting, stalenessOf } from './stale-results.ts';
 import { useScores } from './use-scores.ts';
 import { useTest } from './use-test.ts';
 
@@ -47,6 +47,7 @@ export function DrillPanel({ step, words, linkTo = () => undefined, ...parts }: 
   const isUnderWay = verdicts.some(isAwaited);
   const reported = isUnderWay ? undefined : verdicts.find(({ result }) => result?.drill)?.result?.drill?.start.lines;
   const staleness = stalenessOf(page, verdicts);
+  const isStale = changeSince(page, verdicts) !== undefined;
   const isUndeployed = verdicts.every(({ met }) => met) && verdicts.some((each) => each.isUndeployed);
   const warning = staleness ? w[staleness] : isUndeployed && w.undeployed;
   const panel = useRef<HTMLElement>(null);
@@ -88,10 +89,10 @@ export function DrillPanel({ step, words, linkTo = () => undefined, ...parts }: 
     </ul>
   );
   return (
-    <section ref={panel} class={`box drills ${staleness === 'savedSince' ? 'stale' : ''}`} aria-label={w.title}>
+    <section ref={panel} class={`box drills ${isStale ? 'stale' : ''}`} aria-label={w.title}>
       <header>
         <span class="grow">{w.title}</span>
-        {isOver && !obstacle && kept.length > 0 && staleness !== 'savedSince' && (
+        {isOver && !obstacle && kept.length > 0 && !isStale && (
           <ReportButton
             {...parts}
             read={() => sharedTest(page, step, rows, linkTo)}
@@ -123,7 +124,7 @@ export function DrillPanel({ step, words, linkTo = () => undefined, ...parts }: 
         )}
         <p class="drill-start">
           <DrillButton step={step.id} />
-          {isUnderWay && !lab.isReadOnly && (
+          {isTesting(page, verdicts) && !lab.isReadOnly && (
             <button type="button" class="btn quiet" onClick={stop}>
               {w.stop}
             </button>

@@ -6,7 +6,7 @@ export const prepareScriptName = 'prepare-swarm.sh';
 
 const command = (...words: string[]): string => words.map(shellWord).join(' ');
 
-const isByHand = ({ labels }: { labels: Readonly<Record<string, string>> }): boolean =>
+export const isByHand = ({ labels }: { labels: Readonly<Record<string, string>> }): boolean =>
   !Object.hasOwn(labels, 'com.docker.stack.namespace');
 
 function formSwarm(nodes: readonly NodeView[], { name, address }: View['hosts'][string]): string[] {

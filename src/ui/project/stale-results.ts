@@ -1,15 +1,22 @@
 import type { Judgement } from '../../lessons/checks/predicate.ts';
 import type { LabPage } from '../lab/lab-page.ts';
+import { isAwaited } from './requirements.ts';
 
-/** Why a test's results may not be about the files that the learner sees; undefined if they are. */
-export function stalenessOf(
-  { lab, editor, testedFiles }: LabPage,
-  verdicts: readonly Judgement[],
-): 'unsaved' | 'savedSince' | undefined {
-  if (editor.unsaved.value.size > 0) return 'unsaved';
+type Change = 'savedSince' | 'clusterChanged';
+
+/** What has changed since the test that these results are from, apart from a service, which the checks notice. */
+export function changeSince({ lab, testedFiles }: LabPage, verdicts: readonly Judgement[]): Change | undefined {
   const tested = verdicts.find(({ result }) => result?.drill)?.result?.drill?.start.lines;
   if (tested === undefined) return undefined;
-  const hasChanged =
+  const isSaved =
     testedFiles?.haveChanged.value ?? lab.lines.slice(tested).some(({ input }) => input.type === 'file.write');
-  return hasChanged ? 'savedSince' : undefined;
+  return isSaved ? 'savedSince' : testedFiles?.hasClusterChanged.value ? 'clusterChanged' : undefined;
 }
+
+/** Why a test's results may not be about the files and the cluster that the learner sees; undefined if they are. */
+export const stalenessOf = (page: LabPage, verdicts: readonly Judgement[]): Change | 'unsaved' | undefined =>
+  page.editor.unsaved.value.size > 0 ? 'unsaved' : changeSince(page, verdicts);
+
+/** Whether a test is under way and worth waiting for. After a change, a new one may take its place. */
+export const isTesting = (page: LabPage, verdicts: readonly Judgement[]): boolean =>
+  verdicts.some(isAwaited) && !verdicts.some(({ isOutdated }) => isOutdated) && !changeSince(page, verdicts);

@@ -1,6 +1,7 @@
 import { computed, effect, signal } from '@preact/signals';
 import type { LabController } from '../../client/controller.ts';
 import type { LessonRunner } from '../../client/lesson-runner.ts';
+import type { Moment } from '../../client/moments.ts';
 import { markedStep } from '../../client/script.ts';
 import type { Timeline } from '../../client/timeline.ts';
 import type { ScriptLine } from '../../lab/index.ts';
@@ -9,6 +10,7 @@ import { mayChangeResults } from '../../lab/script/effective-input.ts';
 import { effectOf } from '../../shell/command-effect.ts';
 import { invocationsIn } from '../../shell/invocations.ts';
 import type { Transcript } from '../lab/terminal/transcript.ts';
+import { mayChangeSetup, setupOf } from './cluster-setup.ts';
 import { collectFiles } from './collect-files.ts';
 import type { OwnFiles, ProjectFiles } from './own-files.ts';
 import { prepareScriptName } from './prepare-script.ts';
@@ -21,6 +23,13 @@ interface Page {
   readonly ownFiles: OwnFiles | undefined;
 }
 
+/** What a test began with. A part is unknown if it may have changed before it could be read, as after a reload. */
+interface Test {
+  readonly id: string;
+  readonly files: ProjectFiles | undefined;
+  readonly setup: string | undefined;
+}
+
 /** The script that prepares a swarm follows the cluster, and is no work of the learner's. */
 const contentOf = ({ [prepareScriptName]: _, ...files }: ProjectFiles): string =>
   JSON.stringify(Object.entries(files).sort(([a], [b]) => a.localeCompare(b)));
@@ -30,21 +39,23 @@ const mayChangeFiles = (command: string): boolean =>
   (effectOf(command) === 'changed' || /(?:^|[\s;&|])(?:nano|vim?|sh|bash) |(?:^|[\s;&|])\.\//.test(command));
 
 /**
- * Follows a project's folder from the moment that a test begins. It tells whether the results are still about the
- * learner's files, however those were changed, and keeps the files that passed for the next project.
+ * Follows a project's folder and cluster from the moment that a test begins. It tells whether the results are still
+ * about them, however they were changed, and keeps the files that passed for the next project.
  */
 export class TestedFiles {
   /** Whether the folder differs from the one that the latest test had. */
   readonly haveChanged = signal(false);
+  /** Whether the cluster is set up differently than in the latest test: see `setupOf`. */
+  readonly hasClusterChanged = signal(false);
   /** Why the files that passed aren't kept. */
   readonly problem = signal<'tooLarge' | 'notKept' | undefined>(undefined);
   readonly #page: Page;
-  readonly #folder: string;
-  /** The line that began the latest test. Its files are unknown if they may have changed before they could be read. */
-  #test: { readonly id: string; readonly files: ProjectFiles | undefined } | undefined;
+  readonly #folder: string | undefined;
+  readonly #setup = signal('');
+  #test: Test | undefined;
   #readings = 0;
 
-  constructor(page: Page, folder: string) {
+  constructor(page: Page, folder: string | undefined) {
     this.#page = page;
     this.#folder = folder;
     const { lab, lesson: runner, transcript } = page;
@@ -52,8 +63,12 @@ export class TestedFiles {
     const isPassed = computed(() => runner!.resultsOf(last)?.met === true);
     const lastChange = computed(() => lab.lines.findLastIndex(({ input }) => mayChangeResults(input)));
     const tested = computed(() => this.#testedAt(lab.lines, last));
+    lab.eachRun((run) => {
+      if (run.view) this.#setup.value = setupOf(run.view);
+      run.on('view', (view) => (this.#setup.value = setupOf(view)));
+    });
     effect(() => {
-      void [lastChange.value, transcript.commands.value];
+      void [lastChange.value, transcript.commands.value, this.#setup.value];
       const [line, hasPassed] = [tested.value, isPassed.value];
       if (lab.phase.is === 'live') queueMicrotask(() => void this.#read(line, hasPassed));
     });
@@ -68,13 +83,22 @@ export class TestedFiles {
   async #read(line: number, hasPassed: boolean): Promise<void> {
     const { lab, ownFiles } = this.#page;
     const reading = ++this.#readings;
-    if (line < 0) return void (this.haveChanged.value = false);
-    const files = await collectFiles(lab, this.#folder);
+    if (line < 0) return void (this.haveChanged.value = this.hasClusterChanged.value = false);
+    const files = this.#folder === undefined ? {} : await collectFiles(lab, this.#folder);
     if (!files || reading !== this.#readings) return;
     const id = `${line} ${lab.lines[line]?.at}`;
     const present = files === 'too large' ? undefined : files;
-    if (this.#test?.id !== id) this.#test = { id, files: this.#mayHaveChangedSince(line) ? undefined : present };
-    const { files: tested } = this.#test;
+    if (this.#test?.id !== id)
+      this.#test = {
+        id,
+        files: this.#mayHaveChangedSince(line) ? undefined : present,
+        setup: this.#maySetupHaveChangedSince(line) ? undefined : this.#setup.value,
+      };
+    const { files: tested, setup } = this.#test;
+    this.hasClusterChanged.value =
+      setup === undefined ? this.#maySetupHaveChangedSince(line) : setup !== this.#setup.value;
+    if (this.#folder === undefined)
+      return void (this.haveChanged.value = this.#momentsSince(line).some(({ text }) => text === 'file.write'));
     this.haveChanged.value =
       tested && present ? contentOf(tested) !== contentOf(present) : this.#mayHaveChangedSince(line);
     if (!hasPassed) return;
@@ -85,9 +109,21 @@ export class TestedFiles {
   }
 
   #mayHaveChangedSince(line: number): boolean {
-    return this.#page.timeline
-      .moments()
-      .filter(({ lineCount, lastLine = lineCount }) => lastLine > line)
-      .some(({ kind, text }) => (kind === 'command' ? mayChangeFiles(text) : text === 'file.write'));
+    return this.#momentsSince(line).some(({ kind, text }) =>
+      kind === 'command' ? mayChangeFiles(text) : text === 'file.write',
+    );
+  }
+
+  #maySetupHaveChangedSince(line: number): boolean {
+    const { run, lines } = this.#page.lab;
+    // The text of a command doesn't show a join that came from a substitution.
+    const hasJoined = Object.values(run?.view?.swarm?.nodes ?? {}).some(
+      ({ createdAt }) => createdAt > (lines[line]?.at ?? Infinity),
+    );
+    return hasJoined || this.#momentsSince(line).some(({ kind, text }) => kind === 'command' && mayChangeSetup(text));
+  }
+
+  #momentsSince(line: number): Moment[] {
+    return this.#page.timeline.moments().filter(({ lineCount, lastLine = lineCount }) => lastLine > line);
   }
 }

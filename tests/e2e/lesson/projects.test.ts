@@ -196,6 +196,32 @@ test('the bar below the text says when the results are older than the file', asy
   await expect(dockOf(page)).toContainText('changed a file since the test');
 });
 
+test('results are marked as old once a node has joined, also after a reload or Undo', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const terminal = await open(page, 'shop-vacation');
+  const panel = page.locator('.drills');
+  await runTest(page);
+  await expect(panel).toBeFocused(labTime);
+  await terminal.enter();
+  await terminal.run('docker service ls');
+  await expect(panel).not.toContainText('cluster has changed');
+  await terminal.run('ssh swarm-manager2 $(docker swarm join-token manager | grep join)');
+  await expect(panel).toContainText('cluster has changed');
+  await expect(dockOf(page)).toContainText('cluster has changed');
+  await page.reload();
+  await expect(panel).toContainText('cluster has changed', labTime);
+
+  // Undo goes back to the first test, which has to be carried out again.
+  await terminal.enter();
+  await terminal.run('ssh swarm-manager3 $(docker swarm join-token manager | grep join)');
+  await runTest(page);
+  await expect(panel).toBeFocused(labTime);
+  await expect(panel).not.toContainText('cluster has changed');
+  await page.getByRole('button', { name: /^Undo/ }).click();
+  await expect(panel).toContainText('cluster has changed', labTime);
+  expect(await panel.locator('.drill-start button').allTextContents()).toEqual(['Run the test']);
+});
+
 test('passing a project moves the learner past its part on the home page', async ({ page }) => {
   await haveSolved(page, ['shop-servers']);
   await page.goto('/en/');

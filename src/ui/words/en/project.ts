@@ -6,6 +6,7 @@ export const project = {
   aboutDeployed: 'It deploys your file to a copy of your cluster, so your services’ settings must be in that file.',
   unsaved: 'The editor has unsaved changes, which the test won’t see.',
   savedSince: 'You’ve changed a file since these results, so run the test again.',
+  clusterChanged: 'Your cluster has changed since these results, so run the test again.',
   undeployed: 'The test deployed your file only in its copy. Deploy it yourself to see it in your cluster.',
   notStarted: 'The test couldn’t start',
   tested: 'The test is over: {n} of {all} checks passed.',

@@ -7,6 +7,7 @@ export const project: typeof en.project = {
   aboutDeployed: '클러스터의 사본에 파일을 배포해서 검사하니, 서비스 설정은 그 파일에 적어야 해요.',
   unsaved: '편집기에 저장하지 않은 내용은 테스트에 반영되지 않아요.',
   savedSince: '이 결과가 나온 뒤에 파일이 바뀌었어요. 테스트를 다시 실행하세요.',
+  clusterChanged: '이 결과가 나온 뒤에 클러스터가 바뀌었어요. 테스트를 다시 실행하세요.',
   undeployed: '테스트는 파일을 사본에만 배포했어요. 내 클러스터에서도 보려면 직접 배포하세요.',
   notStarted: '테스트를 시작하지 못했어요',
   tested: '테스트가 끝났어요. {all}개 항목 중 {n}개를 통과했어요.',

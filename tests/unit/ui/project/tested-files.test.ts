@@ -21,10 +21,10 @@ const project: Lesson = {
 
 async function follow(page: Page) {
   const { lab, timeline, terminals, runner: lesson, store } = page;
-  const ownFiles = new OwnFiles(project, new SafeStore(store.values));
+  const ownFiles = new OwnFiles(lesson.lesson, new SafeStore(store.values));
   const tested = new TestedFiles(
     { lab, lesson, timeline, ownFiles, transcript: new Transcript(lab, terminals) },
-    folder,
+    lesson.lesson.project!.folder,
   );
   await page.reaches('build');
   return { page, tested, passed: () => ownFiles.passed?.['stack.yml'] };
@@ -45,4 +45,31 @@ test('a change in the terminal outdates the results, and leaves the files that p
   const reopened = await follow(await page.reload());
   await eventually(() => expect(reopened.tested.haveChanged.value).toBe(true));
   expect(reopened.passed()).toBe('good\n');
+});
+
+test('a change to the cluster outdates the results, even after a reload, but looking at it does not', async () => {
+  const { page, tested, passed } = await follow(new Page(project));
+  await page.types('docker service create -d --name web nginx; echo $((6*7))', '42');
+  await eventually(() => expect(passed()).toBe('good\n'));
+  await page.types('docker service ls; docker node ls; echo bad > shop/stack.yml; echo $((7*8))', '56');
+  await eventually(() => expect(tested.haveChanged.value).toBe(true));
+  expect(tested.hasClusterChanged.value).toBe(false);
+  await page.types('docker node promote swarm-worker1', 'promoted');
+  await eventually(() => expect(tested.hasClusterChanged.value).toBe(true));
+  page.timeline.undo();
+  await eventually(() => expect(tested.hasClusterChanged.value).toBe(false));
+  await page.types('docker node update --label-add size=small swarm-worker1; echo $((8*9))', '72');
+  await eventually(() => expect(tested.hasClusterChanged.value).toBe(true));
+
+  const reopened = await follow(await page.reload());
+  await eventually(() => expect(reopened.tested.hasClusterChanged.value).toBe(true));
+});
+
+test('a project without a folder follows its cluster, and keeps no files', async () => {
+  const { page, tested, passed } = await follow(new Page({ ...project, project: {} }));
+  await page.types('docker service create -d --name web nginx; echo $((6*7))', '42');
+  await eventually(() => expect(page.runner.progress.isSolved('build')).toBe(true));
+  await page.types('ssh swarm-manager docker node promote swarm-worker1', 'promoted');
+  await eventually(() => expect(tested.hasClusterChanged.value).toBe(true));
+  expect([tested.haveChanged.value, passed()]).toEqual([false, undefined]);
 });

@@ -134,6 +134,7 @@ export const map = {
     running: 'Testing…',
     unsaved: 'Save your changes before you run the test',
     savedSince: 'You’ve changed a file since the test, so run it again',
+    clusterChanged: 'Your cluster has changed since the test, so run it again',
     calm: 'Customers are shopping',
     over: 'The test is over',
     waiting: 'Waiting for this: {event}',

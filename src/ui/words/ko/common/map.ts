@@ -143,6 +143,7 @@ export const map: typeof en.map = {
     running: '테스트 중…',
     unsaved: '고친 내용을 저장한 뒤 테스트하세요',
     savedSince: '테스트 뒤에 파일이 바뀌었으니 다시 테스트하세요',
+    clusterChanged: '테스트 뒤에 클러스터가 바뀌었으니 다시 테스트하세요',
     calm: '고객들이 쇼핑하고 있어요',
     over: '테스트가 끝났어요',
     waiting: '기다리는 중: {event}',
