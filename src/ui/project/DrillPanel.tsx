@@ -4,6 +4,7 @@ import { stopTest } from '../../lab/drill/requests.ts';
 import type { Judgement } from '../../lessons/checks/predicate.ts';
 import { drillOf } from '../../lessons/model/drills.ts';
 import type { Step } from '../../lessons/model/schema.ts';
+import { isTyping } from '../controls/is-typing.ts';
 import { useLab } from '../lab/context.tsx';
 import { prefersStill } from '../lab/motion.ts';
 import { reveal } from '../lesson/steps/reading.ts';
@@ -51,11 +52,12 @@ export function DrillPanel({ step, words, linkTo = () => undefined, ...parts }: 
   const isUndeployed = verdicts.every(({ met }) => met) && verdicts.some((each) => each.isUndeployed);
   const warning = staleness ? w[staleness] : isUndeployed && w.undeployed;
   const panel = useRef<HTMLElement>(null);
-  const former = useTest(step.id, rows, reported, {
-    onDrill: (requirement) => prefersStill() || watch(requirement, true),
+  const isOver = reported !== undefined && !verdicts.some(({ isOutdated }) => isOutdated);
+  const former = useTest(step.id, rows, reported, isOver && !isStale, {
+    onDrill: (requirement) => prefersStill() || isTyping() || watch(requirement, true),
     onEnd: () => {
       announcer.say(fill(w.tested, { n: rows.filter(({ state }) => state === 'met').length, all: rows.length }));
-      layout.showView('text');
+      if (!isTyping()) layout.showView('text');
       requestAnimationFrame(() => reveal(panel.current!));
     },
   });
@@ -65,7 +67,6 @@ export function DrillPanel({ step, words, linkTo = () => undefined, ...parts }: 
     panel.current!.querySelector<HTMLElement>('.drill-start > button')!.focus();
   };
   const scores = useScores(step, rows);
-  const isOver = reported !== undefined && !verdicts.some(({ isOutdated }) => isOutdated);
   const [own, kept] = [rows.filter(({ promisedIn }) => !promisedIn), rows.filter(({ promisedIn }) => promisedIn)];
   // An answer takes a replay, which would hold up the other drills. The first failure often explains the rest.
   const explained = isUnderWay ? undefined : rows.find(({ inquiry }) => inquiry);

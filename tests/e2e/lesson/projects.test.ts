@@ -196,6 +196,32 @@ test('the bar below the text says when the results are older than the file', asy
   await expect(dockOf(page)).toContainText('changed a file since the test');
 });
 
+test('the replay stays closed while the learner types, and when nothing has changed', async ({ page }) => {
+  const terminal = await open(page, 'shop-servers');
+  const watch = page.locator('.drills').getByRole('button', { name: /^Watch/ });
+  const summary = page.getByText(/^The test is over: /);
+  // Both happen in one task, so that no result can come in between.
+  await dockOf(page)
+    .getByRole('button', { name: 'Run the test', disabled: false })
+    .evaluate((button: HTMLElement) => {
+      button.click();
+      document.querySelector<HTMLElement>('.screen:not([hidden]) textarea')!.focus();
+    });
+  await expect(summary).toBeAttached(labTime);
+  await expect(page.getByRole('dialog')).toBeHidden();
+  await terminal.run('docker ps');
+
+  await runTest(page);
+  await expect(page.locator('.drills')).toBeFocused(labTime);
+  await expect(watch).toBeVisible();
+  await expect(page.getByRole('dialog')).toBeHidden();
+
+  await terminal.enter();
+  await terminal.run('docker swarm init; docker service create -d --name other nginx');
+  await runTest(page);
+  await expect(page.getByRole('dialog')).toBeVisible(labTime);
+});
+
 test('results are marked as old once a node has joined, also after a reload or Undo', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   const terminal = await open(page, 'shop-vacation');

@@ -1,3 +1,4 @@
+import { isTyping } from '../../controls/is-typing.ts';
 import { followInPage } from '../../embedded/growing.ts';
 import { prefersStill } from '../../lab/motion.ts';
 
@@ -67,7 +68,7 @@ export function bringIntoView(first: Element, last: Element): void {
 export function reveal(element: HTMLElement): void {
   bringIntoView(element, element);
   // It may have come so late that the learner is typing again.
-  if (!document.activeElement?.closest('.screen')) continueAt(element);
+  if (!isTyping()) continueAt(element);
 }
 
 /** Scrolls a part of the text to the top, unless the learner has read past its start. */
