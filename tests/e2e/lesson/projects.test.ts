@@ -164,7 +164,14 @@ test('a pass shows the best result beside ours, and a failure is remembered afte
     'docker service create -q --name shop --replicas 3 -p 80:80 -e DB_HOST=192.168.99.107 demo/shop:1.0',
   );
   await runTest(page);
-  await expect(server).toContainText(/Your best: \d+ customers noticed\. Ours is 0\./, labTime);
+  await expect(server).toContainText(/Your best passing run: \d+ customers noticed\. Ours is 0\./, labTime);
+  await expect(dockOf(page)).toContainText('Project passed');
+
+  await terminal.enter();
+  await terminal.run('docker service scale -d shop=0');
+  await page.locator('.drills').getByRole('button', { name: 'Run the test' }).click();
+  await expect(page.locator('.drills [data-state="failed"]').first()).toBeVisible(labTime);
+  await expect(dockOf(page)).toContainText('Passed earlier');
 });
 
 test('a change that Swarm rolls back is explained with the line of the log that caused it', async ({ page }) => {

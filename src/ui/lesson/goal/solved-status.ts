@@ -17,7 +17,7 @@ export function solvedStatus(
   const hasCommand = commandLeft(page) !== undefined;
   const isDone = isAtEnding() && !kind && unsolved === 0 && (hasGoal || (way.to === 'page' && !hasCommand));
   const title = isDone
-    ? t[project ? 'projectDone' : 'lessonDone']
+    ? t[!project ? 'lessonDone' : isMetNow ? 'projectDone' : 'passedEarlier']
     : !hasGoal
       ? undefined
       : isMetNow

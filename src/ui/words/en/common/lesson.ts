@@ -31,6 +31,7 @@ export const lesson = {
   metEarlier: 'Solved earlier',
   lessonDone: 'Lesson complete',
   projectDone: 'Project passed',
+  passedEarlier: 'Passed earlier',
   commandToRun: 'There’s a command to try.',
   commandLeft: 'There’s another command to try.',
   forward: { question: 'One more question', ending: 'Wrap up', explanation: 'See what happened', text: 'Keep reading' },

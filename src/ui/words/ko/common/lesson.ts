@@ -33,6 +33,7 @@ export const lesson: typeof en.lesson = {
   metEarlier: '완료한 단계',
   lessonDone: '수업 완료',
   projectDone: '프로젝트 통과',
+  passedEarlier: '이전에 통과한 프로젝트',
   commandToRun: '실행해 볼 명령이 있어요.',
   commandLeft: '실행해 볼 명령이 남았어요.',
   forward: { question: '질문 하나 더', ending: '마무리하기', explanation: '결과 살펴보기', text: '이어서 읽기' },
