@@ -52,6 +52,7 @@ export class Quiet {
       timers.some(({ isCountdown }) => isCountdown) ||
       hasLinesToReplay ||
       commands.isAnyRunning ||
+      terminals.hasJobs ||
       Object.values(terminals.view()).some(({ ignoresInput }) => ignoresInput);
     return !isBusy && now >= this.#busyUntil;
   }

@@ -241,6 +241,19 @@ export class Terminals {
     }
   }
 
+  /** Whether a job is running in the background of a terminal. */
+  get hasJobs(): boolean {
+    return [...this.#sessions.values()].some(({ host, master: { terminal }, shell }) =>
+      [...host.root.processes.values()].some(
+        (each) =>
+          each.terminal === terminal &&
+          each.state !== 'T' &&
+          each.pgid !== terminal.foreground &&
+          each.pgid !== shell?.pgid,
+      ),
+    );
+  }
+
   /** It's the same object until a terminal changes. */
   view(): Record<string, TerminalView> {
     const views: NamedView[] = [];

@@ -111,11 +111,11 @@ test('a replay plays through the pauses in its script', async () => {
   expect(await wait(600)).toEqual({ seconds: 70, isResting: true });
 });
 
-test('a command in a terminal keeps the clock running, however long it sleeps', async () => {
+test.each(['sleep 1h', 'sleep 1h &'])('%s in a terminal keeps the clock running', async (command) => {
   const lab = createLab(headerOf(starts.S3, 'rest'));
   const quiet = new Quiet(lab);
   lab.input({ type: 'terminal.open', terminal: 'one', host, cols: 80, rows: 24 });
-  lab.input({ type: 'terminal.input', terminal: 'one', data: 'sleep 1h\r' });
+  lab.input({ type: 'terminal.input', terminal: 'one', data: `${command}\r` });
   await advanceTo(lab, lab.now + 59 * minute);
   expect(quiet.isQuiet()).toBe(false);
   await advanceTo(lab, lab.now + 2 * minute);
