@@ -130,6 +130,7 @@ export function convert(folder: Folder, given: Options = {}): Conversion | Refus
     'secrets/',
     'backups/',
     '.converted',
+    'passwords.enc',
     ...plan.files.flatMap(({ path, isPrivate }) => (isPrivate && !path.startsWith('secrets/') ? path : [])),
   ];
   const kept = keptFile(plan);

@@ -42,6 +42,8 @@ export function guide(plan: Plan, changes: readonly Change[], { isCopied, isRemo
   const listOf = (template: Text, entries: readonly Change[]): string[] =>
     entries.length > 0 ? [text(template), entries.map(item).join('\n')] : [];
 
+  const isLocked = options.out === undefined && plan.hasPasswords;
+  const lacksRegistry = work.builds.size > 0 && !isCopied && registry === undefined;
   const data = dataCommands(plan, isRemote);
   const hasBuilds = work.builds.size > 0;
   const builds = hasBuilds ? buildCommands(plan, isCopied) : [];
@@ -63,20 +65,22 @@ export function guide(plan: Plan, changes: readonly Change[], { isCopied, isRemo
       changes.filter(({ decision }) => decision && decision.chosen === undefined),
     ),
     text(isRemote ? words.whereRemote : words.where),
+    text(words.notInGit),
     ...(plan.folder.isRealPath ? [] : [text(words.inProject)]),
     ...section(
       words.prepare,
-      step(words.unlock, options.out === undefined && plan.hasPasswords ? [load] : []),
+      step(words.unlock, isLocked ? [load] : []),
       step(words.init, [
         `[ "$(docker info --format '{{.Swarm.LocalNodeState}}')" = active ] || docker swarm init`,
         'docker swarm join-token manager',
         'docker swarm join-token worker',
       ]),
       step(words.label, labelCommands(plan)),
-      step(hasBuilds && !isCopied && registry === undefined ? words.loadWithRegistry : words.load, [
-        'chmod 600 variables.sh',
-        load,
-      ]),
+      step(
+        lacksRegistry ? words.loadWithRegistry : words.load,
+        // Unlocking has loaded them already, from a private file.
+        isLocked ? (lacksRegistry ? [load] : []) : ['chmod 600 variables.sh', load],
+      ),
     ),
     ...section(
       words.build,

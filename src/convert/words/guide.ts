@@ -15,6 +15,10 @@ export const guideWords = {
     '프로젝트를 새 서버의 같은 경로에 복사하고, 모든 명령을 그 서버의 이 폴더에서 Bash로 실행하세요. 앱은 4단계에서 멈추고 5단계에서 다시 떠요.',
     'Copy the project to the same path on the new server, and run these commands there, in Bash and in this folder. The app is down from step 4 until step 5 is done.',
   ),
+  notInGit: text(
+    '비밀번호가 든 파일은 Git에 올라가지 않으니, 이 폴더를 서버로 옮길 때는 `scp -r`처럼 직접 복사하세요.',
+    'Git leaves out the files that may hold passwords, so copy this folder to the server directly, such as with `scp -r`.',
+  ),
   inProject: text(
     '이 폴더는 프로젝트 폴더 바로 아래에 두세요. 다른 곳에 두려면 `variables.sh`의 `STACK_PROJECT`를 고치세요.',
     "Put this folder directly inside the project's folder, or else set `STACK_PROJECT` in `variables.sh`.",

@@ -18,6 +18,16 @@ test('a download has neither a password nor its own key, so it may end up in Git
   expect(text.join('\n')).not.toMatch(new RegExp(`tr0ub4dor|the key of the site|Hello, world|${key}`));
 });
 
+test("Git gets neither half of the lock, and DEPLOY.md says so and doesn't load the variables twice", () => {
+  const files = downloaded(converted(shop));
+  expect(strFromU8(files['swarm/.gitignore']!).split('\n')).toEqual(
+    expect.arrayContaining(['/variables.sh', '/passwords.enc']),
+  );
+  const [before] = strFromU8(files['swarm/DEPLOY.md']!).split('## 2.');
+  expect(before).toContain('Git');
+  expect(before!.match(/^\. \.\/variables\.sh$/gm)).toHaveLength(1);
+});
+
 /** An unzipped download of the shop. */
 function unzipped() {
   const folder = mkdtempDisposableSync(join(tmpdir(), 'download-'));
