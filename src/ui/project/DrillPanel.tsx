@@ -17,7 +17,7 @@ import { ReportButton } from './ReportButton.tsx';
 import { RequirementRow, type LinkTo } from './RequirementRow.tsx';
 import { isAwaited, obstacleIn, requirementsOf, untested, type Requirement } from './requirements.ts';
 import { sharedTest } from './shared-test.ts';
-import { changeSince, isTesting, stalenessOf } from './stale-results.ts';
+import { changeSince, stalenessOf } from './stale-results.ts';
 import { useScores } from './use-scores.ts';
 import { useTest } from './use-test.ts';
 
@@ -125,7 +125,7 @@ export function DrillPanel({ step, words, linkTo = () => undefined, ...parts }: 
         )}
         <p class="drill-start">
           <DrillButton step={step.id} />
-          {isTesting(page, verdicts) && !lab.isReadOnly && (
+          {isUnderWay && !lab.isReadOnly && (
             <button type="button" class="btn quiet" onClick={stop}>
               {w.stop}
             </button>

@@ -252,7 +252,7 @@ test('results are marked as old once a node has joined, also after a reload or U
   await expect(panel).not.toContainText('cluster has changed');
   await page.getByRole('button', { name: /^Undo/ }).click();
   await expect(panel).toContainText('cluster has changed', labTime);
-  expect(await panel.locator('.drill-start button').allTextContents()).toEqual(['Run the test']);
+  await expect(panel.getByRole('button', { name: 'Run the test' })).toBeEnabled();
 });
 
 test('passing a project moves the learner past its part on the home page', async ({ page }) => {
