@@ -1,5 +1,6 @@
 import { expect } from '@playwright/test';
 import { readLesson } from '../../support/content.ts';
+import { progressKey } from '../../../src/client/storage/progress-store.ts';
 import { recallWords } from '../../../src/ui/words/sections/recall.ts';
 import { setDay, test } from '../fixtures.ts';
 import { HostTerminal } from '../host-terminal.ts';
@@ -25,6 +26,7 @@ test(
     await expect.poll(() => page.evaluate(() => localStorage.getItem('swarmbox:last-day'))).not.toBeNull();
     await page.goto('/ko/self-healing/');
     await expect(lookBack).toBeHidden();
+    await page.waitForFunction((key) => localStorage.getItem(key), progressKey('self-healing'));
     await setDay(page, '2027-01-14');
     await page.goto('/ko/node-failure/');
     await lookBack.getByText(recallWords.ko.lookBack).click();
