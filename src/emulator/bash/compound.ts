@@ -12,6 +12,7 @@ import type {
 } from 'unbash';
 import type { Co } from '../sim/index.ts';
 import { condition } from './condition.ts';
+import { isEndless } from './endless.ts';
 import { calculate, expandPattern, expandText, expandWords } from './expand.ts';
 import { Leave, ShellError } from './flow.ts';
 import { runInForeground } from './foreground.ts';
@@ -93,6 +94,8 @@ function* forArithmetic(sh: Shell, node: ArithmeticFor, io: Io): Co<number> {
 }
 
 function* loop(sh: Shell, node: While, io: Io): Co<number> {
+  // Nothing follows an endless loop, except the next command line after Ctrl+C.
+  sh.self.isRepeating ||= !sh.interactive && isEndless(sh, node);
   let status = 0;
   for (;;) {
     yield* sh.self.charge(20);

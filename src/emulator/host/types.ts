@@ -144,6 +144,8 @@ export interface Process {
   readonly user: User;
   /** The permission bits that its new files don't get. Children inherit it. */
   umask: number;
+  /** Whether it's in an endless loop, so that none of its sleeps is a countdown. Children inherit it. */
+  isRepeating: boolean;
   /** The limits that `ulimit` has set, which replace those of its space. Children inherit them. */
   limits: Space['limits'];
   /** The files of the process's space, with its user's rights. */

@@ -1,8 +1,9 @@
-import { minute, second, type Micros } from '../../emulator/sim/index.ts';
+import { hour, minute, second, type Micros } from '../../emulator/sim/index.ts';
 import type { Lab } from '../lab.ts';
 import type { FromLab } from '../port.ts';
 import { mayChangeResults } from '../script/effective-input.ts';
 import type { Patch } from '../view/view.ts';
+import { CrashLoops } from './crash-loops.ts';
 
 /** How long a lab runs on after the least sign of life, such as a key. */
 const patience: Micros = 10 * second;
@@ -12,6 +13,8 @@ const aftermath: Micros = 5 * second;
 const reaction: Micros = 2 * second;
 /** Nobody watches an unchanging lab for longer than this. */
 const horizon: Micros = 10 * minute;
+/** After this long without an input, the learner has left, whatever is still going on. */
+const absence: Micros = hour;
 
 /** The parts of the view that keep changing for as long as a site has customers. */
 const routine = new Set<unknown>(['clock', 'visitors', 'traffic', 'requests', 'abandonedRequests']);
@@ -19,23 +22,34 @@ const isRoutine = ({ path }: Patch): boolean => routine.has(path[0]) || path[2] 
 
 /**
  * Tells when a lab only repeats itself. Heartbeats and health checks never stop, so there's always a timer. But once
- * every timer that was running at the last change has fired without causing another change, the rest are routine.
+ * every timer that was running at the last change has fired without causing another change, the rest are routine. So
+ * are the changes of a crash loop, until the learner does something.
  */
 export class Quiet {
   readonly #lab: Lab;
   #changedAt: Micros;
+  #inputAt: Micros;
   #busyUntil: Micros = 0;
+  #crashLoops = new CrashLoops();
 
   /** @param lab it must publish its view */
   constructor(lab: Lab) {
     this.#lab = lab;
-    this.#changedAt = lab.now;
+    this.#changedAt = this.#inputAt = lab.now;
     this.stir();
-    lab.output.subscribe((message) => {
-      if (isChange(message)) this.#changedAt = lab.now;
-      else if (message.type !== 'script.line' && message.type !== 'terminal.output') return;
-      this.stir();
-    });
+    lab.output.subscribe((message) => this.#note(message));
+  }
+
+  #note(message: FromLab): void {
+    const { now } = this.#lab;
+    if (message.type === 'script.line') this.#inputAt = now;
+    if (message.type === 'script.line' || message.type === 'terminal.output') this.stir();
+    if (!isChange(message)) return;
+    if (message.type === 'patch') this.#crashLoops.note(message.patches);
+    else this.#crashLoops = new CrashLoops();
+    if (this.#crashLoops.isAnyFound) return;
+    this.#changedAt = now;
+    this.stir();
   }
 
   /** Keeps the lab from counting as quiet for a while. */
@@ -46,11 +60,12 @@ export class Quiet {
   /** Call this at least once a virtual second, between two instants, when all changes have been published. */
   isQuiet(): boolean {
     const { cluster, commands, terminals, hasLinesToReplay, now } = this.#lab;
+    if (hasLinesToReplay) return false;
+    if (now >= this.#inputAt + absence) return true;
     const timers = cluster.clock.timersDueBy(this.#changedAt + horizon);
     if (timers.some(({ setAt }) => setAt <= this.#changedAt + aftermath)) this.stir(reaction);
     const isBusy =
       timers.some(({ isCountdown }) => isCountdown) ||
-      hasLinesToReplay ||
       commands.isAnyRunning ||
       terminals.hasJobs ||
       Object.values(terminals.view()).some(({ ignoresInput }) => ignoresInput);

@@ -7,14 +7,18 @@ import { starts } from '../../../src/lessons/model/starts.ts';
 
 const host = 'swarm-manager';
 
-/** Runs a command, and lets time pass until the lab is quiet. Returns how many seconds that took, up to 20 minutes. */
-async function quietAfter(command: string): Promise<{ lab: Lab; seconds: number }> {
+/** Lets time pass until the lab is quiet, for at most 20 minutes. */
+async function secondsUntilQuiet(lab: Lab, quiet: Quiet): Promise<number> {
+  const began = lab.now;
+  while (!quiet.isQuiet() && lab.now < began + 20 * minute) await advanceTo(lab, lab.now + second);
+  return (lab.now - began) / second;
+}
+
+async function quietAfter(command: string): Promise<{ lab: Lab; quiet: Quiet; seconds: number }> {
   const lab = createLab(headerOf(starts.S3, 'rest'));
   const quiet = new Quiet(lab);
   expect(await runCommand(lab, host, command)).toMatchObject({ exit: 0 });
-  const began = lab.now;
-  while (!quiet.isQuiet() && lab.now < began + 20 * minute) await advanceTo(lab, lab.now + second);
-  return { lab, seconds: (lab.now - began) / second };
+  return { lab, quiet, seconds: await secondsUntilQuiet(lab, quiet) };
 }
 
 const containerOf = (lab: Lab) => Object.values(lab.view().containers)[0]!;
@@ -30,6 +34,9 @@ test('a container gets to the end of its sleep, unless that is hours away', asyn
 
 test.each([
   `alpine sh -c 'for i in 1 2 3 4 5 6; do sleep 5; done; exit 1'`,
+  `alpine sh -c 'while true; do sleep 5; test "$SECONDS" -gt 30 && break; done'`,
+  `alpine sh -ec 'while true; do sleep 5; i=$((i + 1)); test $i -lt 6; done'`,
+  `alpine sh -c 'check() { test "$SECONDS" -gt 30 && exit; }; while :; do sleep 5; check; done'`,
   `python python -c 'import time\nfor i in range(6): time.sleep(5)'`,
   'alpine ping -c 30 127.0.0.1',
   'curlimages/curl --retry 5 --retry-connrefused 127.0.0.1:1',
@@ -37,11 +44,32 @@ test.each([
   expect(containerOf((await quietAfter(`docker run -d ${program}`)).lab).state).toBe('exited');
 });
 
-test('an endless loop gets ten minutes, after which it is routine', async () => {
-  const loop = `docker run -d -v logs:/logs alpine sh -c 'while sleep 60; do echo round >> /logs/all; done'`;
-  const { lab, seconds } = await quietAfter(loop);
-  expect(lab.view().hosts[host]!.volumeFiles).toEqual({ 'logs/all': 'round\n'.repeat(9) });
-  expect(seconds).toBeLessThan(610);
+test.each([
+  'while sleep 60; do ROUND; done',
+  'while true; do sleep 60; ROUND; done',
+  'until false; do sleep 60; ROUND; done',
+])('an endless loop gets one round, after which it is routine: %s', async (loop) => {
+  const script = loop.replace('ROUND', 'echo round >> /logs/all');
+  const { lab, seconds } = await quietAfter(`docker run -d -v logs:/logs alpine sh -c '${script}'`);
+  expect(lab.view().hosts[host]!.volumeFiles).toEqual({ 'logs/all': 'round\n' });
+  expect(seconds).toBeLessThan(70);
+});
+
+test('a service that keeps crashing is routine after a minute or so, and again after each command', async () => {
+  const { lab, quiet, seconds } = await quietAfter('docker service create -d --replicas 3 alpine false');
+  expect(seconds).toBeLessThan(90);
+  await runCommand(lab, host, 'docker run -d --name late alpine sleep 200');
+  expect(await secondsUntilQuiet(lab, quiet)).toBeLessThan(210);
+  expect(Object.values(lab.view().containers).find(({ name }) => name === 'late')).toMatchObject({ state: 'exited' });
+});
+
+test('so is a container that keeps restarting', async () => {
+  expect((await quietAfter('docker run -d --restart always alpine false')).seconds).toBeLessThan(300);
+});
+
+test('a service gets to use up its attempts', async () => {
+  const { lab } = await quietAfter('docker service create -d --restart-max-attempts 10 alpine false');
+  expect(Object.values(lab.view().swarm!.tasks).filter(({ state }) => state !== 'failed')).toEqual([]);
 });
 
 test('a health check counts all of its failures', async () => {
@@ -111,7 +139,7 @@ test('a replay plays through the pauses in its script', async () => {
   expect(await wait(600)).toEqual({ seconds: 70, isResting: true });
 });
 
-test.each(['sleep 1h', 'sleep 1h &'])('%s in a terminal keeps the clock running', async (command) => {
+test.each(['sleep 1d', 'sleep 1d &'])('%s in a terminal keeps the clock running for an hour', async (command) => {
   const lab = createLab(headerOf(starts.S3, 'rest'));
   const quiet = new Quiet(lab);
   lab.input({ type: 'terminal.open', terminal: 'one', host, cols: 80, rows: 24 });

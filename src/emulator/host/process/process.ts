@@ -78,6 +78,7 @@ export class LinuxProcess implements Process, Owner {
   cwd: string;
   readonly user: User;
   umask: number;
+  isRepeating: boolean;
   limits: Process['limits'];
   readonly startedAt: Micros;
   readonly terminal: Terminal | undefined;
@@ -113,6 +114,7 @@ export class LinuxProcess implements Process, Owner {
     this.user = start.user;
     this.limits = parent?.limits;
     this.umask = parent?.umask ?? USUAL_UMASK;
+    this.isRepeating = parent?.isRepeating ?? false;
     this.startedAt = this.clock.now;
     const ancestor = parent ? parent.#network.ancestor : this.hostPid;
     this.#network = new NetworkOfProcess(space, this.hostPid, ancestor, (co) => this.thread(co));
@@ -294,7 +296,7 @@ export class LinuxProcess implements Process, Owner {
   }
 
   sleep(span: Micros, isCountdown?: boolean): Co<void> {
-    return sleep(this.clock, Math.max(span, COSTS.timerSlack), isCountdown);
+    return sleep(this.clock, Math.max(span, COSTS.timerSlack), isCountdown && !this.isRepeating);
   }
 
   *charge(span: Micros): Co<void> {
