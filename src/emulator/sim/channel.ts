@@ -1,4 +1,4 @@
-import { wait, type Co, type Resume } from './clock.ts';
+import { wait, type Co, type Resume } from './coroutine.ts';
 
 /** The reading end of a channel. */
 export interface Source<T> {
