@@ -3,6 +3,7 @@ import type { Engine } from '../../emulator/engine/index.ts';
 import type { Host } from '../../emulator/host/index.ts';
 import type { Attempt, Fabric, Flow, Netns, RequestTag } from '../../emulator/net/index.ts';
 import { tunnelOf } from '../../emulator/net/trip.ts';
+import type { Cancel } from '../../emulator/sim/index.ts';
 import { CallLog } from './calls.ts';
 import type { Journey, Party } from './journey.ts';
 import { stopOf } from './stops.ts';
@@ -21,6 +22,8 @@ const commandPorts: ReadonlySet<number> = new Set([22, 2375, 2376]);
 /** Notes the way of each attempt as it ends, while its containers still exist. It changes nothing in the cluster. */
 export class Journal {
   readonly calls = new CallLog();
+  /** Stops taking notes, in a lab that nobody will draw. */
+  readonly close: Cancel;
   readonly #machines: ReadonlyMap<string, Machine>;
   readonly #lists: Record<Journey['origin'], Journey[]> = { browser: [], host: [], exec: [], run: [], app: [] };
   /** For each request, the latest failed journey whose parent it is. */
@@ -30,7 +33,7 @@ export class Journal {
 
   constructor(fabric: Fabric, machines: ReadonlyMap<string, Machine>) {
     this.#machines = machines;
-    fabric.attempted.subscribe((attempt) => this.#add(attempt));
+    this.close = fabric.attempted.subscribe((attempt) => this.#add(attempt));
   }
 
   /** Oldest first. */

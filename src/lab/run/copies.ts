@@ -4,6 +4,7 @@ import type { Lab, Replayable } from '../lab.ts';
 /** A lab cannot be copied, so this is a second one that will replay the first lines of its script. */
 export function copyOf(lab: Replayable, lines: number | undefined): Lab {
   const copy = lab.blankCopy();
+  copy.cluster.journal.close();
   copy.replay(lab.script().lines.slice(0, lines));
   return copy;
 }
