@@ -1,7 +1,7 @@
 import { minute } from '../../../emulator/sim/index.ts';
 import { groupBy } from '../../../emulator/swarm/group.ts';
 import type { Service, Task } from '../../../emulator/swarm/objects.ts';
-import type { Cause } from '../cause.ts';
+import { inRole, lastInputOf, type Cause } from '../cause.ts';
 import { namesOf, portOf } from './discovery.ts';
 import { hasFailed, stepsOf, type Entry } from '../entries.ts';
 import { errorLinesIn } from '../error-lines.ts';
@@ -118,5 +118,10 @@ export function wrongTarget(past: Past, service: Service, task: Task): Cause[] {
     port: first.TargetPort ?? 0,
     listening: listening.map(String),
   };
-  return [past.event('port.mistargeted', facts, whoSet(past, service.id, /^(Ports|Image)/), { taskId: task.id })];
+  const ofPorts = whoSet(past, service.id, /^Ports/);
+  // The earlier image may not have listened there either.
+  const newImage = whoSet(past, service.id, /^Image/).filter((change) =>
+    ofPorts.every((other) => lastInputOf(change) > lastInputOf(other)),
+  );
+  return [past.event('port.mistargeted', facts, [...ofPorts, ...inRole('suspect', newImage)], { taskId: task.id })];
 }

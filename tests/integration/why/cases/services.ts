@@ -139,6 +139,12 @@ export const serviceCases: Readonly<Record<string, Case>> = {
   'a missing executable': [[web('', 'alpine nope'), 20], 'web', /executable file not found/, '0'],
   'a label without its prefix': [[web('--constraint disk==ssd')], 'web', /node\.labels\./, '0'],
   'a running service with the wrong target port': [[web('-p 80:81'), 3], 'web', /port 81.*listens on 80/, '0'],
+  'a wrong target port that a new image has nothing to do with': [
+    [web('-p 80:81'), 3, update('--image nginx:1.25'), 20],
+    'web',
+    /port 81.*listens on 80/,
+    '0',
+  ],
   'a running service that was unreachable': [
     [web(`-p 80:80 ${pinned}`), 3, 'worker1# iptables -A INPUT -p udp --dport 4789 -j DROP', 'curl -m 2 127.0.0.1', 30],
     'web',
