@@ -29,8 +29,21 @@ it('does so in many scenarios', { tags: 'full' }, async () => {
   expect(await failuresIn(Array.from({ length: 60 }, (_, n) => n + 1))).toEqual({});
 });
 
+const threeManagers = [
+  '# nodes: manager1=192.168.99.101 manager2=192.168.99.102 manager3=192.168.99.103',
+  '! swarm manager1 manager2 manager3',
+];
+
 it('refutes a wrong blame, and one of two sufficient causes', { tags: 'full' }, async () => {
-  const { script, findings } = await play(43);
+  const { script, findings } = await play(1, [
+    ...threeManagers,
+    '$ docker node update --label-add zone=a manager1',
+    '! powerdown manager2',
+    '! stop manager3',
+    '~ 2',
+    '! powerdown manager3',
+    '~ 40',
+  ]);
   const finding = findings.find(({ outcome }) => outcome === 'manager1 leaderless')!;
   const both = finding.explanation.blamed.find((set) => set.length === 2)!;
   const label = script.lines.find(({ input }) => input.type === 'exec' && input.command.includes('--label-add'))!;
@@ -42,6 +55,13 @@ it('refutes a wrong blame, and one of two sufficient causes', { tags: 'full' }, 
 });
 
 it('knows why a manager went Down when only its link to the leader was cut', { tags: 'full' }, async () => {
-  const { findings } = await play(4005);
+  const { findings } = await play(1, [
+    ...threeManagers,
+    '$ docker node update --availability drain manager3',
+    '$ docker service create --name service0 --constraint node.hostname!=manager1 nginx:latest',
+    '$ docker node update --availability active manager3',
+    '! cut manager1 manager2',
+    '~ 40',
+  ]);
   expect(findings.find(({ outcome }) => outcome.startsWith('service0.1'))?.explanation.answer).toContain('was cut');
 });

@@ -85,19 +85,28 @@ export function outcomesIn({ swarm, hosts, faults }: View): Outcome[] {
     question: { about, id },
     text: about === 'node' || swarm.leader ? text : `${text}, as last known`,
   });
+  // Nothing replaces a job's task, so it's still listed as running when its node is down.
   const isStranded = (task: TaskView): boolean =>
-    stateOf(task) === 'running' && hosts[hostOf(swarm, task)]?.engine !== 'running';
+    stateOf(task) === 'running' &&
+    (hosts[hostOf(swarm, task)]?.engine !== 'running' ||
+      hosts[hostOf(swarm, task)]?.swarm.nodeId !== task.nodeId ||
+      swarm.nodes[task.nodeId]?.state === 'down');
+  const noteOn = (tasks: readonly TaskView[]): string => (tasks.some(isStranded) ? ', without its node' : '');
   return [
     ...Object.values(swarm.nodes).map((node) =>
       outcome('node', node, `${node.hostname} ${ofNode(swarm, node, faults)}`),
     ),
     ...Object.values(swarm.services).flatMap((service) => [
-      outcome('service', service, `${service.name} ${ofService(swarm, service)}`),
+      outcome(
+        'service',
+        service,
+        `${service.name} ${ofService(swarm, service)}${noteOn([...slotsOf(swarm, service).values()].flat())}`,
+      ),
       ...[...slotsOf(swarm, service)].map(([slot, tasks]) =>
         outcome(
           'task',
           tasks.at(-1)!,
-          `${service.name}.${slot} ${ofTask(swarm, tasks.at(-1)!, tasks.slice(0, -1))}${isStranded(tasks.at(-1)!) ? ', without its engine' : ''}`,
+          `${service.name}.${slot} ${ofTask(swarm, tasks.at(-1)!, tasks.slice(0, -1))}${noteOn(tasks.slice(-1))}`,
         ),
       ),
     ]),

@@ -38,9 +38,15 @@ function labFor(lines: readonly string[], seed: number): Lab {
   return createLab(headerOf({ hosts, swarm: wordsAfter('! swarm') }, String(seed)), options);
 }
 
-/** Asks after every operation, to see that nothing throws, and returns the answers about the settled swarm. */
-export async function play(seed: number): Promise<{ script: Script; findings: Finding[] }> {
-  const lines = await linesFor(seed);
+/**
+ * Asks after every operation, to see that nothing throws, and returns the answers about the settled swarm.
+ * @param written the lines of a recorder's scenario, to play instead of the seed's
+ */
+export async function play(
+  seed: number,
+  written?: readonly string[],
+): Promise<{ script: Script; findings: Finding[] }> {
+  const lines = written ?? (await linesFor(seed));
   const lab = labFor(lines, seed);
   const explainer = new Explainer(lab);
   const { swarm, hosts } = lab.view();
