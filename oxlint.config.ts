@@ -52,7 +52,7 @@ export default defineConfig({
     {
       files: ['{src/{emulator,lab,lessons,i18n,features/on-call/model},content}/**/*.ts'],
       excludeFiles: [
-        'src/lab/run/{checkpoint-pool,detail-feed,download,pace,question-queue,suspects,watched-scripts}.ts',
+        'src/lab/run/{checkpoint-pool,detail-feed,download,pace,question-queue,suspects,watched-scripts,work}.ts',
         'src/lab/stand-ins/servers.ts',
         'src/lab/worker/*.ts',
         'src/features/on-call/model/shift/{grader,verify-attempt}.ts',

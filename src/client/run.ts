@@ -1,5 +1,5 @@
 import type { DiagramName, FromLab, Input, LabHeader, LabPort, ScriptLine, ScriptMoment } from '../lab/index.ts';
-import type { Still, ToLab, View } from '../lab/index.ts';
+import type { ProbeMoment, Still, ToLab, View, Work } from '../lab/index.ts';
 import type { Suspect } from '../lab/port.ts';
 import type { RecordingPart } from '../lab/recording/types.ts';
 import type { Chain, Claim, Counterfactual, WhyQuestion } from '../lab/why/types.ts';
@@ -150,6 +150,11 @@ export class LabRun {
   /** A diagram at an earlier moment. Resolves to undefined if that fails, or if the run ends first. */
   async still(diagram: DiagramName, at: Micros): Promise<Still | undefined> {
     return (await this.#ask({ type: 'still.get', id: ++this.#probeCount, diagram, at }, 'still'))?.still;
+  }
+
+  /** The view, and the files in a folder of the first host. An earlier moment takes a replay. It fails like `still`. */
+  async work(folder: string | undefined, at?: ProbeMoment): Promise<Work | undefined> {
+    return (await this.#ask({ type: 'work.get', id: ++this.#probeCount, folder, at }, 'work'))?.work;
   }
 
   /** The next part of a drill's recording. The same `start` object continues the same recording. It fails like `still`. */

@@ -272,6 +272,15 @@ export interface ProbeMoment {
   readonly lines: number;
 }
 
+/** The text of each file in a folder, by its path from there. See `folderLimits`. */
+export type FolderContent = Readonly<Record<string, string>> | 'too large';
+
+/** What a learner has built: their cluster, and the files of their project. */
+export interface Work {
+  readonly view: View;
+  readonly files: FolderContent;
+}
+
 /** All that a diagram needs to draw one moment of a lab. */
 export interface Still {
   readonly diagram: DiagramName;
@@ -323,6 +332,8 @@ export type ToLab =
   | { type: 'file.get'; host: string; path: string }
   /** Requests the names in a directory of a host, answered by `folder`. */
   | { type: 'folder.get'; host: string; path: string }
+  /** Requests the view and a folder of the first host, now or at an earlier moment; answered by `work`. */
+  | { type: 'work.get'; id: number; folder: string | undefined; at?: ProbeMoment | undefined }
   /** Carries out probes, now or at an earlier moment; answered by `probe.done`. */
   | { type: 'probe'; id: number; probes: readonly Probe[]; at?: ProbeMoment }
   /** Carries out one drill of another worker's lab; answered by `drill.done`. It needs no lab. */
@@ -392,6 +403,8 @@ export type FromLab =
   | { type: 'file'; host: string; path: string; content: string | undefined }
   /** The names in order, with a slash after those of directories. Undefined: there is no such directory. */
   | { type: 'folder'; host: string; path: string; names: readonly string[] | undefined }
+  /** Undefined: the moment could not be replayed. */
+  | { type: 'work'; id: number; work: Work | undefined }
   /** One result for each probe. Undefined: they could not be carried out. */
   | { type: 'probe.done'; id: number; results: readonly ProbeResult[] | undefined }
   /** Undefined: it could not be carried out. */

@@ -7,6 +7,7 @@ import { QuestionQueue } from './question-queue.ts';
 import { Run } from './run.ts';
 import { reportSuspects } from './suspects.ts';
 import { WatchedScripts } from './watched-scripts.ts';
+import { workOf } from './work.ts';
 
 /** Inputs of a set-up that leave a stopped clock stopped. At full speed, it would run on until the next message. */
 const timeless: ReadonlySet<string> = new Set([
@@ -149,6 +150,15 @@ export class LabSession {
       case 'folder.get':
         this.#send({ ...message, type: 'folder', names: this.#run?.lab.folder(message.host, message.path) });
         return;
+      case 'work.get': {
+        const run = this.#run;
+        const isWanted = (): boolean => this.#run === run;
+        if (!run) return;
+        void workOf(run.lab, message.folder, message.at, isWanted).then((work) => {
+          if (isWanted()) this.#send({ type: 'work', id: message.id, work });
+        });
+        return;
+      }
       case 'probe': {
         const run = this.#run;
         const isWanted = (): boolean => this.#run === run;

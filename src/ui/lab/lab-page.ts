@@ -33,7 +33,7 @@ import { stageOf } from './page-stage.ts';
 import type { Screen } from './terminal/screen/screen.ts';
 import { partMissing } from '../offline/protocol.ts';
 import { OwnFiles } from '../project/own-files.ts';
-import type { TestedFiles } from '../project/tested-files.ts';
+import type { TestedWork } from '../project/tested-work.ts';
 import { SafeStore } from '../storage/safe-store.ts';
 import { restoreTests, takeSnapshot } from './snapshot.ts';
 import { Transcript } from './terminal/transcript.ts';
@@ -87,7 +87,7 @@ export class LabPage {
   readonly challenge: ChallengeAttempt | undefined;
   /** Only in a project. */
   readonly ownFiles: OwnFiles | undefined;
-  readonly #testedFiles = signal<TestedFiles | undefined>(undefined);
+  readonly #testedWork = signal<TestedWork | undefined>(undefined);
   readonly layout = new Layout();
   readonly drawn: DrawnView;
   readonly announcer: Announcer;
@@ -155,8 +155,8 @@ export class LabPage {
     const project = lab.isReadOnly ? undefined : lesson?.content.project;
     // Only projects need its code. The page reports it if that can't be fetched.
     if (project)
-      import('../project/tested-files.ts').then(
-        ({ TestedFiles }) => (this.#testedFiles.value = new TestedFiles(this, project.folder)),
+      import('../project/tested-work.ts').then(
+        ({ TestedWork }) => (this.#testedWork.value = new TestedWork(this, project.folder)),
         () => undefined,
       );
     this.editor = new Editor(lab, this.layout, this.announcer, t);
@@ -186,9 +186,9 @@ export class LabPage {
     this.#locale.value = locale;
   }
 
-  /** Only in a project that has a folder. */
-  get testedFiles(): TestedFiles | undefined {
-    return this.#testedFiles.value;
+  /** Only in a project, once its code has arrived. */
+  get testedWork(): TestedWork | undefined {
+    return this.#testedWork.value;
   }
 
   get hosts(): readonly HostSpec[] {

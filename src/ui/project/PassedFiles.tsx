@@ -6,11 +6,11 @@ import { saveProjectFiles } from './save-files.ts';
 
 /** Offers the files that passed the project, once the lab no longer has them. */
 export function PassedFiles({ isPassing }: { isPassing: boolean }): JSX.Element | null {
-  const { ownFiles, testedFiles, lesson: runner, locale } = useLab();
+  const { ownFiles, testedWork, lesson: runner, locale } = useLab();
   const [hasFailed, setFailed] = useState(false);
   const w = projectWords[locale].files;
   const files = ownFiles?.passed;
-  if (!files || (isPassing && !testedFiles?.haveChanged.value)) return null;
+  if (!files || (isPassing && !testedWork?.changes.value?.files)) return null;
   return (
     <p class="passed-files">
       <button

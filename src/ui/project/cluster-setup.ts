@@ -1,6 +1,4 @@
 import type { View } from '../../lab/index.ts';
-import { effectOf } from '../../shell/command-effect.ts';
-import { invocationsIn } from '../../shell/invocations.ts';
 import { isByHand } from './prepare-script.ts';
 
 /**
@@ -18,8 +16,3 @@ export function setupOf({ swarm }: View): string {
   ];
   return [...nodes, ...objects.map(({ id }) => id)].sort().join();
 }
-
-/** Whether a command line is meant to change what `setupOf` describes, judged by its text. */
-export const mayChangeSetup = (command: string): boolean =>
-  effectOf(command) === 'changed' &&
-  invocationsIn(command).some(({ docker }) => /^(swarm|node|network|secret|config) /.test(docker?.name ?? ''));

@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
 import { signal } from '@preact/signals';
-import type { ScriptLine } from '../../lab/index.ts';
+import type { FolderContent, ScriptLine } from '../../lab/index.ts';
 import { read } from '../../validation/read.ts';
 import { firstHost } from '../../lessons/model/actions.ts';
 import type { Action, Lesson } from '../../lessons/model/schema.ts';
@@ -16,6 +16,8 @@ const declinedKey = (project: string): string => `${filesKey(project)}:declined`
 
 /** Carries a learner's files from one project to the next. */
 export class OwnFiles {
+  /** Why the files that passed aren't kept. */
+  readonly problem = signal<'tooLarge' | 'notKept' | undefined>(undefined);
   readonly #lesson: Lesson;
   readonly #store: SafeStore;
   readonly #passed;
@@ -38,11 +40,12 @@ export class OwnFiles {
     return earlier === undefined ? undefined : this.#read(earlier);
   }
 
-  /** Keeps files for the next project. Returns false if the browser refuses. */
-  keep(files: ProjectFiles): boolean {
+  /** Keeps files for the next project, or sets `problem`. */
+  keep(files: FolderContent): void {
+    if (files === 'too large') return void (this.problem.value = 'tooLarge');
     const isStored = this.#store.writeJson(filesKey(this.#lesson.id), { version: 1, files });
+    this.problem.value = isStored ? undefined : 'notKept';
     this.#passed.value = files;
-    return isStored;
   }
 
   /** Decides whose files new labs start with. */

@@ -5,12 +5,12 @@ import { isAwaited } from './requirements.ts';
 type Change = 'savedSince' | 'clusterChanged';
 
 /** What has changed since the test that these results are from, apart from a service, which the checks notice. */
-export function changeSince({ lab, testedFiles }: LabPage, verdicts: readonly Judgement[]): Change | undefined {
+export function changeSince({ lab, testedWork }: LabPage, verdicts: readonly Judgement[]): Change | undefined {
   const tested = verdicts.find(({ result }) => result?.drill)?.result?.drill?.start.lines;
   if (tested === undefined) return undefined;
-  const isSaved =
-    testedFiles?.haveChanged.value ?? lab.lines.slice(tested).some(({ input }) => input.type === 'file.write');
-  return isSaved ? 'savedSince' : testedFiles?.hasClusterChanged.value ? 'clusterChanged' : undefined;
+  const changes = testedWork?.changes.value;
+  const isSaved = changes?.files ?? lab.lines.slice(tested).some(({ input }) => input.type === 'file.write');
+  return isSaved ? 'savedSince' : changes?.cluster ? 'clusterChanged' : undefined;
 }
 
 /** Why a test's results may not be about the files and the cluster that the learner sees; undefined if they are. */
