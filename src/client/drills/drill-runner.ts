@@ -1,11 +1,11 @@
-import { endsTest, latestRequest } from '../../lab/drill/requests.ts';
+import { endsTest, latestRequest, stopTest, withdrawTest } from '../../lab/drill/requests.ts';
 import type { Drill, ProbeResult, Script } from '../../lab/index.ts';
 import { workerCount } from '../../threads/browser.ts';
 import { Pool, type Thread } from '../../threads/pool.ts';
 import type { LabController } from '../controller.ts';
 import { ask } from '../grading/replay.ts';
 import type { LabRun } from '../run.ts';
-import { idOf, keyOf, pack, unpack, type StoredTest } from './stored-test.ts';
+import { idOf, keyOf, pack, testIn, unpack, withResult, type StoredTest } from './stored-test.ts';
 
 /** About how many events a drill takes, beyond the replay that it begins with. */
 const eventsPerDrill = 15_000;
@@ -13,6 +13,8 @@ const eventsPerDrill = 15_000;
 const fewestEvents = 150_000;
 
 type Outcome = ProbeResult | undefined;
+
+const upToTest = ({ header, lines }: Script): Script => ({ header, lines: lines.slice(0, latestRequest(lines) + 1) });
 
 /** A test whose drills are under way. */
 interface Test {
@@ -54,26 +56,34 @@ export class DrillRunner {
     void this.#outcomeOf(drill, test).then((outcome) => {
       if (test.waiting.delete(onDone)) onDone(outcome);
       // The callback has asked for the next drill, if there is one.
-      if (test === this.#test && test.waiting.size === 0) this.#end();
+      if (test !== this.#test || test.waiting.size > 0) return;
+      if (outcome?.drill) this.stored = testIn(this.stored, test.id);
+      this.#end();
     });
+  }
+
+  /** Ends the latest test. The one before it counts again, unless its drills would have to be carried out anew. */
+  stop(): void {
+    const { header, lines } = this.#lab.run!;
+    const earlier = upToTest({ header, lines: lines.slice(0, latestRequest(lines)) });
+    this.#lab.send(testIn(this.stored, idOf(earlier)) ? withdrawTest : stopTest);
   }
 
   async #outcomeOf(drill: Drill, test: Test): Promise<Outcome> {
     const key = keyOf(drill);
-    const resultsSoFar = (): StoredTest['results'] => (this.stored?.id === test.id ? this.stored.results : {});
-    const stored = resultsSoFar()[key];
+    const stored = testIn(this.stored, test.id)?.results[key];
     if (stored !== undefined) return unpack(stored);
     const outcome = await test.pool.run(drill);
     if (!outcome?.drill) return outcome;
     const packed = await pack(outcome);
     if (test !== this.#test) return undefined;
-    this.stored = { id: test.id, results: { ...resultsSoFar(), [key]: packed } };
+    this.stored = withResult(this.stored, test.id, key, packed);
     void this.#lab.save();
     return outcome;
   }
 
   #begin(run: LabRun): Test {
-    const script = { header: run.header, lines: run.lines.slice(0, latestRequest(run.lines) + 1) };
+    const script = upToTest(run);
     const runInLab = (drill: Drill): Promise<Outcome> =>
       new Promise((resolve) =>
         run.probe({ probes: [{ type: 'drill', drill }], resolve: (all) => resolve(all?.[0]) }, () => undefined),

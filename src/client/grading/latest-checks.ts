@@ -78,7 +78,8 @@ export async function latestChecks(lesson: Lesson, lab: SharedLab, port: LabPort
     last && {
       ...last,
       isTest: end !== undefined && hasDrills(last.step),
-      needsTest: hasDrills(reached ?? step) && latest?.input.type !== 'drill.request',
+      needsTest:
+        hasDrills(reached ?? step) && (!latest || latest !== lab.script.lines[latestRequest(lab.script.lines)]),
       reached: (reached ?? step).id,
       diverged,
     }

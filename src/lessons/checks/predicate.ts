@@ -16,6 +16,8 @@ export interface Judgement {
   readonly stuck?: { readonly serviceId: string | undefined; readonly symptom: Text };
   /** That result is of an earlier design. */
   readonly isOutdated?: boolean;
+  /** If so, the verdict on that design. */
+  readonly asTested?: Judgement;
   /** The drill deployed something in its copy that the lab itself doesn't run. */
   readonly isUndeployed?: boolean;
 }

@@ -10,7 +10,7 @@ import { ForwardButton } from '../lesson/steps/ForwardButton.tsx';
 import { solvedStatus } from '../lesson/goal/solved-status.ts';
 import { commandLeft, useWayForward } from '../lesson/steps/way-forward.ts';
 import { hasDrills } from '../../lessons/model/drills.ts';
-import { DrillButton } from '../project/DrillButton.tsx';
+import { DrillButton, isTesting } from '../project/DrillButton.tsx';
 import { useLab } from './context.tsx';
 
 /**
@@ -20,10 +20,12 @@ import { useLab } from './context.tsx';
  */
 export default function StickyStep({ t }: { t: Messages }): JSX.Element | null {
   const page = useLab();
-  const way = useWayForward();
+  const onward = useWayForward();
   const { lesson: runner, layout, locale, checkTexts } = page;
   const step = runner?.lesson.steps[runner.indexOf(runner.shownStep)];
   if (!runner || !step) return null;
+  const isRunning = isTesting(runner, step.id);
+  const way = isRunning ? undefined : onward;
   const failing = nextToMeet(checksOf(page, step.id, checkTexts.get(step.id)));
   const { title = step.title[locale], detail } = way
     ? solvedStatus(page, way)
@@ -47,7 +49,7 @@ export default function StickyStep({ t }: { t: Messages }): JSX.Element | null {
           </span>
           {!way && <Icon name="down" />}
         </button>
-        {layout.unseen.value.has('text') ? (
+        {layout.unseen.value.has('text') && !isRunning ? (
           <button type="button" class="btn primary to-text" aria-keyshortcuts="Alt+Enter" onClick={readOn}>
             <Icon name="text" size={14} />
             {commandLeft(page) ? t.forward.text : t.forward.explanation}

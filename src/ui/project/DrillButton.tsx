@@ -1,29 +1,45 @@
 import type { JSX } from 'preact';
+import type { LessonRunner } from '../../client/lesson-runner.ts';
 import { drillOf } from '../../lessons/model/drills.ts';
 import { Icon } from '../controls/icons.tsx';
 import { useLab } from '../lab/context.tsx';
-import { isTesting } from './stale-results.ts';
+import { isAwaited } from './requirements.ts';
 
-/** Starts a step's drills, and counts those that are done. */
-export function DrillButton({ step }: { step: string }): JSX.Element {
-  const page = useLab();
-  const { lab, lesson: runner, t } = page;
+/** Whether a step's test is under way. */
+export const isTesting = (runner: LessonRunner | undefined, step: string): boolean =>
+  runner?.resultsOf(step)?.verdicts.some(isAwaited) ?? false;
+
+/** Starts a step's drills. While they run, it counts those that are done, and stops the rest. */
+export function DrillButton({ step, onStop }: { step: string; onStop?: () => void }): JSX.Element {
+  const { lab, lesson: runner, t } = useLab();
   const results = runner?.resultsOf(step);
   const checks = runner?.lesson.steps[runner.indexOf(step)]?.checks ?? [];
   const drills = results?.verdicts.filter((_, i) => drillOf(checks[i]!)) ?? [];
   const done = drills.filter(({ result }) => result?.drill).length;
-  const isRunning = isTesting(page, results?.verdicts ?? []);
-  const canRun = results !== undefined && !isRunning;
+  const isRunning = isTesting(runner, step);
+  const isOff = results === undefined || lab.isReadOnly;
+  const press = ({ detail: clicks }: MouseEvent): void => {
+    // The second half of a double click would undo the first.
+    if (isOff || clicks > 1) return;
+    if (!isRunning) return void lab.send({ type: 'drill.request' });
+    runner!.drills.stop();
+    onStop?.();
+  };
   return (
     <button
       type="button"
-      class={results?.met ? 'btn' : 'btn primary'}
-      aria-disabled={!canRun}
-      onClick={() => canRun && lab.send({ type: 'drill.request' })}
+      class={isRunning || results?.met ? 'btn' : 'btn primary'}
+      aria-disabled={isOff}
+      onClick={press}
     >
-      <Icon name="play" size={14} />
-      {isRunning ? t.drill.running : t.drill.run}
-      {isRunning && drills.length > 1 && ` ${done}/${drills.length}`}
+      <Icon name={isRunning ? 'stop' : 'play'} size={14} />
+      {isRunning ? t.drill.stop : t.drill.run}
+      {isRunning && drills.length > 1 && (
+        <span class="num mute">
+          <span class="vh">{t.drill.running} </span>
+          {done}/{drills.length}
+        </span>
+      )}
     </button>
   );
 }

@@ -1,6 +1,5 @@
 import type { JSX } from 'preact';
 import { useRef, useState } from 'preact/hooks';
-import { stopTest } from '../../lab/drill/requests.ts';
 import type { Judgement } from '../../lessons/checks/predicate.ts';
 import { drillOf } from '../../lessons/model/drills.ts';
 import type { Step } from '../../lessons/model/schema.ts';
@@ -36,7 +35,7 @@ const deploys = ({ checks }: Step): boolean =>
 /** What a step requires, the button that tests it, and the results. */
 export function DrillPanel({ step, words, linkTo = () => undefined, ...parts }: Props): JSX.Element {
   const page = useLab();
-  const { lab, lesson: runner, announcer, layout, locale } = page;
+  const { lesson: runner, announcer, layout, locale } = page;
   const w = projectWords[locale];
   const verdicts: readonly Judgement[] =
     runner!.resultsOf(step.id)?.verdicts ??
@@ -52,7 +51,7 @@ export function DrillPanel({ step, words, linkTo = () => undefined, ...parts }: 
   const isUndeployed = verdicts.every(({ met }) => met) && verdicts.some((each) => each.isUndeployed);
   const warning = staleness ? w[staleness] : isUndeployed && w.undeployed;
   const panel = useRef<HTMLElement>(null);
-  const isOver = reported !== undefined && !verdicts.some(({ isOutdated }) => isOutdated);
+  const isOver = reported !== undefined;
   const former = useTest(step.id, rows, reported, isOver && !isStale, {
     onDrill: (requirement) => prefersStill() || isTyping() || watch(requirement, true),
     onEnd: () => {
@@ -61,11 +60,6 @@ export function DrillPanel({ step, words, linkTo = () => undefined, ...parts }: 
       requestAnimationFrame(() => reveal(panel.current!));
     },
   });
-  const stop = (): void => {
-    lab.send(stopTest);
-    // The button that has the focus is about to go away.
-    panel.current!.querySelector<HTMLElement>('.drill-start > button')!.focus();
-  };
   const scores = useScores(step, rows);
   const [own, kept] = [rows.filter(({ promisedIn }) => !promisedIn), rows.filter(({ promisedIn }) => promisedIn)];
   // An answer takes a replay, which would hold up the other drills. The first failure often explains the rest.
@@ -125,11 +119,6 @@ export function DrillPanel({ step, words, linkTo = () => undefined, ...parts }: 
         )}
         <p class="drill-start">
           <DrillButton step={step.id} />
-          {isUnderWay && !lab.isReadOnly && (
-            <button type="button" class="btn quiet" onClick={stop}>
-              {w.stop}
-            </button>
-          )}
           <small>{warning ? <b>{warning}</b> : deploys(step) ? w.aboutDeployed : w.about}</small>
         </p>
         <PassedFiles isPassing={runner!.resultsOf(step.id)?.met !== false} />

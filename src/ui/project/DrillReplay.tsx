@@ -3,15 +3,15 @@ import { DrillRecording } from '../../client/player/drill-recording.ts';
 import type { DrillReport, ScriptMoment } from '../../lab/index.ts';
 import type { Step } from '../../lessons/model/schema.ts';
 import type { SharedTest } from '../../sharing/index.ts';
-import { richText } from '../controls/RichText.tsx';
 import { LabContext } from '../lab/context.tsx';
 import type { LabPage } from '../lab/lab-page.ts';
 import { fill } from '../words/index.ts';
 import { projectWords } from '../words/sections/project.ts';
+import { DrillButton, isTesting } from './DrillButton.tsx';
 import { drillScript } from './drill-script.ts';
 import { emulatorOf } from './replay-emulator.ts';
 import { openReplay } from './ReplayDialog.tsx';
-import { isAwaited, type Requirement } from './requirements.ts';
+import { asTested, isAwaited, type Requirement } from './requirements.ts';
 import { sharedTest } from './shared-test.ts';
 import { Verdict } from './Verdict.tsx';
 
@@ -54,19 +54,22 @@ export function showReplay({ own, requirement, step, recordings, isNews, Share }
       {w.allResults}
     </button>
   );
-  const isOutdated = state === 'open';
-  const isTesting = own.lesson!.resultsOf(step.id)?.verdicts.some(isAwaited) ?? false;
   openReplay({
     locale,
     recording,
     page: own,
-    emulator: emulatorOf(own, isTesting),
+    emulator: emulatorOf(own, isTesting(own.lesson, step.id)),
     title: words.replaceAll('`', ''),
-    about: isNews ? <p class="until-told">{w.replay}</p> : isOutdated ? <p>{richText(reason ?? w.replay)}</p> : verdict,
+    about: isNews ? <p class="until-told">{w.replay}</p> : verdict,
     ...(isNews && { outcome: { verdict, next } }),
+    stop: (close) =>
+      isTesting(own.lesson, step.id) && (
+        <LabContext.Provider value={own}>
+          <DrillButton step={step.id} onStop={close} />
+        </LabContext.Provider>
+      ),
     action: () =>
-      Share &&
-      !isOutdated && (
+      Share && (
         <LabContext.Provider value={own}>
           <Share replay={recording.start} test={sharedTest(own, step, [requirement])} />
         </LabContext.Provider>
@@ -78,7 +81,7 @@ export function showReplay({ own, requirement, step, recordings, isNews, Share }
 function OtherChecks({ own, step }: Pick<Props, 'own' | 'step'>): JSX.Element {
   const w = projectWords[own.locale];
   const { verdicts = [] } = own.lesson!.resultsOf(step.id) ?? {};
-  const n = verdicts.filter(({ met }) => met).length;
+  const n = verdicts.filter((each) => asTested(each).met).length;
   return (
     <span class="mute">{verdicts.some(isAwaited) ? w.stillTesting : fill(w.overall, { n, all: verdicts.length })}</span>
   );

@@ -23,6 +23,8 @@ interface Props {
   about: ComponentChildren;
   /** It comes after `about`, but only at the end or when the viewer skips to it. */
   outcome?: { readonly verdict: ComponentChildren; readonly next?: (close: () => void) => ComponentChildren };
+  /** The button that stops a test which is still running behind the dialog. */
+  stop?: (close: () => void) => ComponentChildren;
   /** A button that comes after the slider. */
   action?: (close: () => void) => ComponentChildren;
 }
@@ -33,14 +35,14 @@ export function openReplay(props: Props): void {
 }
 
 function ReplayDialog(props: Props & { onClose: () => void }): JSX.Element {
-  const { locale, title, recording, emulator, page, about, outcome, action, onClose } = props;
+  const { locale, title, recording, emulator, page, about, outcome, stop, action, onClose } = props;
   const t = commonWords[locale];
   const { preparingReplay } = projectWords[locale];
   const [attempt, setAttempt] = useState(0);
   const [[isSkipped, setSkipped], [hasEnded, setEnded]] = [useState(false), useState(false)];
   const top = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
-    if (isSkipped) top.current!.querySelector<HTMLElement>('.btn')?.focus();
+    if (isSkipped) top.current!.querySelector<HTMLElement>('.btn.primary')?.focus();
   }, [isSkipped]);
   useLayoutEffect(() => {
     let isOpen = true;
@@ -66,6 +68,7 @@ function ReplayDialog(props: Props & { onClose: () => void }): JSX.Element {
         <div role="status">{isTold && outcome?.verdict}</div>
         {recording.hasDiverged.value && <p class="mute">{t.diverged}</p>}
       </div>
+      {stop?.(onClose)}
       {outcome && !isTold && (
         <button type="button" class="btn" onClick={() => setSkipped(true)}>
           {projectWords[locale].skip}

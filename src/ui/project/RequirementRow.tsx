@@ -19,7 +19,7 @@ const icons = { met: 'check', open: 'circle', failed: 'cross' } as const;
 
 interface Props {
   row: Requirement;
-  /** Its result in a test that has since been undone or outdated. */
+  /** Its result in a test that has since been undone. */
   former: Requirement | undefined;
   score: Score | undefined;
   linkTo: LinkTo;

@@ -43,6 +43,9 @@ export interface Inquiry {
 /** Whether a drill that the learner has asked for is still to be reported. */
 export const isAwaited = ({ result }: Pick<Judgement, 'result'>): boolean => result !== undefined && !result.drill;
 
+/** Outdated results are still shown, though they no longer meet the goal. */
+export const asTested = (verdict: Judgement): Judgement => verdict.asTested ?? verdict;
+
 /** An event that has failed says why itself, unless it was an update, or a service is stuck. */
 function questionAbout(
   { failed, end, noticed, lost }: DrillReport,
@@ -75,19 +78,20 @@ const isBlocked = ({ openedAt, failed, end }: DrillReport): boolean =>
 export function requirementsOf(
   { checks }: Pick<Step, 'checks'>,
   words: readonly string[],
-  verdicts: readonly Judgement[],
+  present: readonly Judgement[],
   locale: Locale,
 ): Requirement[] {
+  const verdicts = present.map(asTested);
   const isTested = verdicts.some(({ result }) => result?.drill);
   const reasons = verdicts.map(({ message }) => (isTested && message ? checkText(message, locale) : undefined));
   const rows = checks.map((check, i): Requirement => {
-    const { met, result, isOutdated, stuck } = verdicts[i] ?? {};
+    const { met, result, stuck } = verdicts[i] ?? {};
     const [drill, report] = [drillOf(check), result?.drill];
     const run = drill && report?.openedAt !== undefined && report.end ? { drill, report } : undefined;
     // One fault, such as a file that can't be deployed, may keep all drills from starting.
-    const isRepeated = report && (isOutdated || !run) && reasons.indexOf(reasons[i]) < i;
+    const isRepeated = report && !run && reasons.indexOf(reasons[i]) < i;
     const isPending = isAwaited({ result });
-    const state = met ? 'met' : isTested && !isOutdated && !isRepeated && !isPending ? 'failed' : 'open';
+    const state = met ? 'met' : isTested && !isRepeated && !isPending ? 'failed' : 'open';
     const question = state === 'failed' && drill && report?.end && questionAbout(report, verdicts[i]!);
     return {
       words: words[i] ?? '',

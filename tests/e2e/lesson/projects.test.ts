@@ -255,6 +255,29 @@ test('results are marked as old once a node has joined, also after a reload or U
   await expect(panel.getByRole('button', { name: 'Run the test' })).toBeEnabled();
 });
 
+test('a running test can be stopped from anywhere, and a change only grays its results', async ({ page }) => {
+  const terminal = await open(page, 'shop-production');
+  const panel = page.locator('.drills');
+  const stop = { name: /^Stop the test.*\d+\/\d+$/ };
+  // The last drill never reports, however fast the machine is.
+  await page.evaluate(() => {
+    const { drills, lesson } = document.labPage!.lesson!;
+    const last = lesson.steps[0]!.checks.findLast(({ probe }) => probe?.type === 'drill')!.probe!;
+    const run = drills.run.bind(drills);
+    drills.run = (drill, onDone) => void ('drill' in last && drill === last.drill ? undefined : run(drill, onDone));
+  });
+  await runTest(page);
+  await expect(page.getByRole('dialog').getByRole('button', stop)).toBeVisible(labTime);
+  await page.keyboard.press('Escape');
+  await terminal.enter();
+  await terminal.run('docker service scale -d shop_web=1');
+  await expect(panel).toContainClass('stale');
+  await expect(panel.locator('[data-state]:not([data-state=open])').getByRole('button').first()).toBeVisible();
+  await expect(panel.getByRole('button', stop)).toBeVisible();
+  await dockOf(page).getByRole('button', stop).click();
+  await expect(dockOf(page).getByRole('button', { name: 'Run the test' })).toBeFocused();
+});
+
 test('passing a project moves the learner past its part on the home page', async ({ page }) => {
   await haveSolved(page, ['shop-servers']);
   await page.goto('/en/');

@@ -1,6 +1,5 @@
 // @module-tag slow
 import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
-import { stopTest } from '../../../src/lab/drill/requests.ts';
 import type { LabPort, ToLab } from '../../../src/lab/index.ts';
 import { drillOf } from '../../../src/lessons/model/drills.ts';
 import { perform } from '../../../src/lessons/run/walkthrough.ts';
@@ -90,11 +89,33 @@ test('a test that was stopped ends its workers, stays stopped after a reload, an
   const sent = watchWorkers(page, (port) => ({ ...port, post: () => undefined }));
   page.lab.send({ type: 'drill.request' });
   await eventually(() => expect(sent).toEqual(['drill.run']));
-  page.lab.send(stopTest);
+  page.runner.drills.stop();
   await eventually(() => expect(sent).toEqual(['drill.run', 'close']));
   const again = await page.reload();
   await again.reaches(step.id);
   for (const { runner } of [page, again]) expect(runner.results!.verdicts.filter(({ result }) => result)).toEqual([]);
   again.lab.send({ type: 'drill.request' });
   await tested(again);
+});
+
+test('stopping a later test brings back the last complete one, also after a reload', async () => {
+  const page = await open();
+  page.lab.send({ type: 'drill.request' });
+  await tested(page);
+  const reports = reportsOf(page);
+  // The second worker never answers, so each further test gets some results, but not all.
+  watchWorkers(page, (port) => ({ ...port, post: () => undefined }));
+  for (let rerun = 0; rerun < 2; rerun++) {
+    page.lab.send({ type: 'drill.request' });
+    await eventually(() => expect(reportsOf(page)[0]?.start.lines).toBeGreaterThan(reports[0]!.start.lines));
+    page.runner.drills.stop();
+    await eventually(() => expect(reportsOf(page)).toEqual(reports));
+  }
+
+  const again = await page.reload();
+  const probes: unknown[] = [];
+  again.lab.eachRun((run) => run.on('message', (message) => message.type === 'probe.done' && probes.push(message)));
+  await again.reaches(step.id);
+  await tested(again);
+  expect([reportsOf(again), probes, again.runner.results!.met]).toEqual([reports, [], true]);
 });

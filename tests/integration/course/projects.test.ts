@@ -83,7 +83,7 @@ test('a drill spares the lab, replays as it ran, and is outdated by a change', {
   await runWork(lab.run(perform(lesson, ['docker service ls'], 'look', lab.view)));
   expect(lab.tracker.standing.met).toBe(true);
   await runWork(lab.run(perform(lesson, ['docker service scale shop=1'], 'change', lab.view)));
-  expect(lab.tracker.standing.verdicts[0]).toMatchObject({ met: false, isOutdated: true });
+  expect(lab.tracker.standing.verdicts[0]).toMatchObject({ met: false, isOutdated: true, asTested: { met: true } });
 });
 
 /** The sample solution of a project, changed by some commands and tested without being deployed. */

@@ -176,7 +176,8 @@ function judgeOfResults(): OnceTested {
     if (known?.design !== design) known = { design, specs: specsOf(now) };
     const isUndeployed = result.drill.specs !== known.specs;
     const isOutdated = isUndeployed && result.drill.design !== design;
-    return { ...(isOutdated ? unmet(messages.drillOutdated) : judge(result.drill)), result, isOutdated, isUndeployed };
+    const asTested = { ...judge(result.drill), result, isOutdated: false, isUndeployed };
+    return isOutdated ? { ...unmet(messages.drillOutdated), result, isOutdated, isUndeployed, asTested } : asTested;
   };
 }
 

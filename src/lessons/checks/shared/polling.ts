@@ -1,4 +1,4 @@
-import { endsTest } from '../../../lab/drill/requests.ts';
+import { endsTest, withdrawsTest } from '../../../lab/drill/requests.ts';
 import { mayChangeResults } from '../../../lab/script/effective-input.ts';
 import type { Input, Probe, ProbeResult, View } from '../../../lab/index.ts';
 import { second } from '../../../lab/time.ts';
@@ -75,7 +75,8 @@ class StepPolling implements Polling {
   readonly #files: Batch;
   readonly #commands: Batch;
   readonly #drills: readonly Batch[];
-  #isDrillRequested = false;
+  /** The tests since the last one that was stopped, without those that were withdrawn. */
+  #tests = 0;
   /** For each check, whether it runs a command. */
   readonly #runsCommand: readonly boolean[];
   #view: View;
@@ -108,7 +109,7 @@ class StepPolling implements Polling {
     const batch = [this.#files, this.#commands, ...this.#drills].find(({ probes }) => probes.includes(probe));
     const results = batch && this.#resultsOf(batch);
     // A drill that is under way has a result without a report.
-    if (probe.type === 'drill' && !results && this.#isDrillRequested) return {};
+    if (probe.type === 'drill' && !results && this.#tests > 0) return {};
     return results?.[batch!.probes.indexOf(probe)];
   }
 
@@ -145,7 +146,8 @@ class StepPolling implements Polling {
 
   noteInput(input?: Input): void {
     if (input && endsTest(input)) {
-      this.#isDrillRequested = input.type === 'drill.request';
+      if (input.type === 'drill.request') this.#tests++;
+      else this.#tests = withdrawsTest(input) ? Math.max(0, this.#tests - 1) : 0;
       for (const drill of this.#drills) drill.invalidate();
       return this.#onResults();
     }
@@ -162,7 +164,7 @@ class StepPolling implements Polling {
     const files = now >= (this.#files.startedAt ?? -Infinity) + second ? this.#files.start(now, this.#onResults) : [];
     const commands = this.#areCommandsDue(now) ? this.#commands.start(now, this.#onResults) : [];
     if (commands.length > 0) this.#probedView = this.#view;
-    const drills = (this.#isDrillRequested ? this.#drills : [])
+    const drills = (this.#tests > 0 ? this.#drills : [])
       .filter((drill) => !this.#resultsOf(drill))
       .slice(0, drillsAtOnce)
       .filter(({ startedAt = -Infinity }) => now >= startedAt + second);

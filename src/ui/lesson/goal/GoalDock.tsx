@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import { useContext, useEffect, useRef, useState } from 'preact/hooks';
 import type { LessonRunner } from '../../../client/lesson-runner.ts';
 import { hasDrills } from '../../../lessons/model/drills.ts';
-import { DrillButton } from '../../project/DrillButton.tsx';
+import { DrillButton, isTesting } from '../../project/DrillButton.tsx';
 import { stalenessOf } from '../../project/stale-results.ts';
 import { Icon } from '../../controls/icons.tsx';
 import { richText } from '../../controls/RichText.tsx';
@@ -52,7 +52,9 @@ export function GoalDock({ locale, checks, firstGoal, language }: Props): JSX.El
   const rows = checksOf(page, step, checks[step]);
   const hasGoal = (checks[step] ?? Object.values(checks)[0]!).length > 0;
   const failing = nextToMeet(rows);
-  const way = useWayForward();
+  const onward = useWayForward();
+  // A test of a step that is already solved needs its Stop too.
+  const way = isTesting(runner, step) ? undefined : onward;
   useExplanationInView();
   const status = way && solvedStatus(page!, way);
   const canTest = !way && hasDrills(shown);

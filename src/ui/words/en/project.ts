@@ -1,7 +1,6 @@
 /** Projects: their tests, the replays of those, and the learner's files. */
 export const project = {
   title: 'What the test checks',
-  stop: 'Stop the test',
   about: 'It runs on a copy of your cluster, so try as often as you like.',
   aboutDeployed: 'It deploys your file to a copy of your cluster, so your services’ settings must be in that file.',
   unsaved: 'The editor has unsaved changes, which the test won’t see.',

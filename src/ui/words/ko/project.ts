@@ -2,7 +2,6 @@ import type * as en from '../en/project.ts';
 
 export const project: typeof en.project = {
   title: '테스트 항목',
-  stop: '테스트 중단',
   about: '클러스터의 사본에서 실행하니 몇 번이든 해 보세요.',
   aboutDeployed: '클러스터의 사본에 파일을 배포해서 검사하니, 서비스 설정은 그 파일에 적어야 해요.',
   unsaved: '편집기에 저장하지 않은 내용은 테스트에 반영되지 않아요.',

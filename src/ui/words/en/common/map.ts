@@ -132,6 +132,7 @@ export const map = {
   drill: {
     run: 'Run the test',
     running: 'Testing…',
+    stop: 'Stop the test',
     unsaved: 'Save your changes before you run the test',
     savedSince: 'You’ve changed a file since the test, so run it again',
     clusterChanged: 'Your cluster has changed since the test, so run it again',
