@@ -257,7 +257,7 @@ test('results are marked as old once a node has joined, also after a reload or U
 
 test('a running test can be stopped from anywhere, and a change only grays its results', async ({ page }) => {
   const terminal = await open(page, 'shop-production');
-  const panel = page.locator('.drills');
+  const panel = page.locator('.drills').first();
   const stop = { name: /^Stop the test.*\d+\/\d+$/ };
   // The last drill never reports, however fast the machine is.
   await page.evaluate(() => {
