@@ -12,7 +12,9 @@ const [quietTime, limit] = [2 * second, 120 * second];
 const longWait = 3 * second;
 
 const isSleeping = ({ terminals }: View): boolean =>
-  Object.values(terminals).some(({ running }) => running.startsWith('sleep '));
+  Object.values(terminals).some(({ running, backgroundJobs = [] }) =>
+    [running, ...backgroundJobs].some((command) => command.startsWith('sleep ')),
+  );
 
 /** Runs time fast until the cluster has finished its work, and any `sleep` in a terminal is over. */
 export class FastForward {
