@@ -111,7 +111,7 @@ function LabLink({ t, moment, name, lesson, test, isAsShown }: LinkProps): JSX.E
   const page = useLab();
   const { lab } = page;
   const w = sharingWords[page.locale];
-  const commands = page.transcript.commands.value;
+  const { entries } = page.transcript;
   const [made, setMade] = useState<{ of: ScriptMoment; link: string }>();
   const [copied, setCopied] = useState(false);
   useEffect(() => {
@@ -174,11 +174,11 @@ function LabLink({ t, moment, name, lesson, test, isAsShown }: LinkProps): JSX.E
           {copied ? w.copied : w.copy}
         </button>
         {!isLong && save}
-        {isAsShown && commands.length > 0 && (
+        {isAsShown && entries.length > 0 && (
           <button
             type="button"
             class="btn"
-            onClick={() => saveFile('swarmbox-transcript.md', transcriptText(document.title, commands))}
+            onClick={() => saveFile('swarmbox-transcript.md', transcriptText(document.title, entries))}
           >
             {w.transcript}
           </button>

@@ -1,20 +1,20 @@
 import { useEffect, useRef } from 'preact/hooks';
 import type { JSX } from 'preact';
-import type { Messages } from '../../words/index.ts';
+import { fill, type Messages } from '../../words/index.ts';
 import { useLab } from '../context.tsx';
 import { OutputText } from './OutputText.tsx';
 
-/** The commands that ran in the terminals, with their output. Screen readers read out new ones, also while it is hidden. */
+/** The commands that ran in the terminals, and all output. Screen readers read out new ones, also while it is hidden. */
 export function Transcript({ t }: { t: Messages }): JSX.Element {
   const { layout, transcript } = useLab();
   const shown = layout.showTranscript.value;
   // While it's hidden, it only serves to read out what is new.
-  const commands = transcript.commands.value.filter(({ isReplayed }) => shown || !isReplayed);
+  const entries = transcript.entries.filter(({ isReplayed }) => shown || !isReplayed);
   const log = useRef<HTMLDivElement>(null);
-  const count = commands.length;
+  const latest = entries.at(-1)?.id;
   useEffect(() => {
     if (shown) log.current!.scrollTo({ top: log.current!.scrollHeight });
-  }, [shown, count]);
+  }, [shown, latest]);
   return (
     <div
       // A new element, so that screen readers don't take the replayed commands for news.
@@ -27,11 +27,13 @@ export function Transcript({ t }: { t: Messages }): JSX.Element {
       // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
       tabIndex={shown ? 0 : -1}
     >
-      {shown && commands.length === 0 && <p class="faint">{t.transcriptEmpty}</p>}
-      {commands.map((entry) => (
+      {shown && entries.length === 0 && <p class="faint">{t.transcriptEmpty}</p>}
+      {entries.map((entry) => (
         <article key={entry.id} data-command={entry.id}>
           <h3>
-            {entry.ranOn ?? entry.host} $ {entry.command}
+            {entry.command === undefined
+              ? fill(t.jobOutput, { host: entry.host })
+              : `${entry.ranOn ?? entry.host} $ ${entry.command}`}
           </h3>
           {entry.output !== '' && <OutputText output={entry.output} />}
         </article>

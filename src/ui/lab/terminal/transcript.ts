@@ -7,6 +7,7 @@ import type { Terminals } from '../../../client/terminals.ts';
 import type { View } from '../../../lab/index.ts';
 import { hostsByPlace } from '../../../lessons/model/places.ts';
 import { commandsIn, unfinishedLine } from './commands.ts';
+import { JobOutput } from './job-output.ts';
 import type { Screen } from './screen/screen.ts';
 
 /** A command that ran in a terminal, with its output as the screen showed it. */
@@ -29,6 +30,9 @@ export interface FinishedCommand {
   /** Whether it ran in a replay, so that the learner has seen it before. */
   isReplayed?: boolean;
 }
+
+/** What background jobs printed while the shell was waiting. It has no command, and counts its ID with theirs. */
+export type PrintedByJobs = Pick<FinishedCommand, 'id' | 'host' | 'output' | 'isReplayed'>;
 
 /** A command with all of its lines, and its output without them. */
 export function withWholeLine({ continued = [], ...ran }: FinishedCommand): FinishedCommand {
@@ -54,6 +58,7 @@ interface Reading {
   /** The latest command. Once it's done, its shell is back at a prompt, even if `ssh` keeps the terminal busy. */
   latest?: { readonly id: number; isDone: boolean };
   unread: EnteredCommand[];
+  readonly jobs: JobOutput;
   retry?: ReturnType<typeof setTimeout> | undefined;
 }
 
@@ -65,6 +70,7 @@ const retryDelay = 300;
 export class Transcript {
   /** The latest commands, oldest first. */
   readonly commands = signal<readonly FinishedCommand[]>([]);
+  readonly #printedByJobs = signal<readonly PrintedByJobs[]>([]);
   /** What a shell has read so far, while it waits for more at its second prompt. */
   readonly unfinishedLine = signal<string | undefined>(undefined);
   /** The command line that was entered last, which may still be running. */
@@ -86,6 +92,11 @@ export class Transcript {
     terminals.onAttach(() => this.#readIdle?.());
   }
 
+  /** The latest commands, and between them the output of background jobs. */
+  get entries(): (PrintedByJobs & Partial<FinishedCommand>)[] {
+    return [...this.commands.value, ...this.#printedByJobs.value].sort((a, b) => a.id - b.id);
+  }
+
   /** The commands since the lab's step began. */
   get commandsOfStep(): FinishedCommand[] {
     return this.commandsIn(this.#step);
@@ -103,11 +114,14 @@ export class Transcript {
 
   #follow(run: LabRun): void {
     this.commands.value = this.#recorded = [];
+    this.#printedByJobs.value = [];
     this.latestLine = this.#step = undefined;
     const readings = new Map<string, Reading>();
     const readingOf = (terminal: string): Reading =>
       readings.get(terminal) ??
-      readings.set(terminal, { isUpToDate: false, hasNews: true, isUnanswered: false, unread: [] }).get(terminal)!;
+      readings
+        .set(terminal, { isUpToDate: false, hasNews: true, isUnanswered: false, unread: [], jobs: new JobOutput() })
+        .get(terminal)!;
     const readIdle = (): void => {
       for (const [terminal, { idle }] of Object.entries(run.view?.terminals ?? {}))
         if (idle || readingOf(terminal).latest?.isDone) this.#read(run, terminal, readingOf(terminal));
@@ -118,6 +132,7 @@ export class Transcript {
       // A replay is too fast for the retries, so the screens are read before each input.
       if (this.#lab.isReplaying) readIdle();
       this.#step = markedStep(input, 'step') ?? this.#step;
+      if (input.type === 'terminal.input') readingOf(input.terminal).jobs.noteKeys(input.data);
       // The view never shows a builtin such as `echo` as running: only the Enter key reveals it.
       if (input.type !== 'terminal.input' || !/[\r\x0c]/.test(input.data)) return;
       Object.assign(readingOf(input.terminal), { isUpToDate: false, isUnanswered: true });
@@ -127,6 +142,9 @@ export class Transcript {
       reading.isUnanswered = false;
       // A replay has too much output to read the screen after each piece, so it waits for what could be a prompt.
       reading.hasNews ||= !this.#lab.isReplaying || /[#$>] /.test(data);
+      if (!reading.jobs.noteOutput(data)) return;
+      Object.assign(reading, { isUpToDate: false, hasNews: true });
+      this.#readSoon(run, terminal, reading);
     });
     run.on('view', readIdle);
     run.on('message', (message) => {
@@ -169,7 +187,10 @@ export class Transcript {
   }
 
   #readScreen(host: string, screen: Screen, reading: Reading): void {
-    const lines = screen.textSince();
+    const shown = reading.jobs.withPrompt(screen.textSince());
+    const isWaiting = reading.latest?.isDone === true && !reading.isUnanswered;
+    const byJobs = isWaiting ? reading.jobs.take(shown) : undefined;
+    const lines = byJobs?.rest ?? shown;
     const remote = reading.unread.filter(({ ranOn }) => ranOn !== host).map(({ command }) => command);
     const found = commandsIn(lines, remote);
     this.unfinishedLine.value = found || this.#lab.isReplaying ? undefined : unfinishedLine(lines);
@@ -195,6 +216,11 @@ export class Transcript {
       });
     }
     if (found.length > 0) reading.unread = [];
+    if (!byJobs) reading.jobs.reset();
+    else if (byJobs.output !== '') {
+      const printed = { id: ++this.#count, host, output: byJobs.output, isReplayed: this.#lab.isReplaying };
+      this.#printedByJobs.value = [...this.#printedByJobs.peek(), printed].slice(-maxCommands);
+    }
   }
 
   #add(command: FinishedCommand): void {

@@ -6,6 +6,7 @@ export const terminal = {
   smaller: 'Smaller text',
   larger: 'Larger text',
   transcript: 'Transcript',
+  jobOutput: 'Background output on {host}',
   closeTranscript: 'Close transcript',
   transcriptEmpty: 'No commands yet.',
   preparing: 'Preparing the cluster. You can start typing.',

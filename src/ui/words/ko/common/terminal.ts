@@ -8,6 +8,7 @@ export const terminal: typeof en.terminal = {
   smaller: '글자 작게',
   larger: '글자 크게',
   transcript: '기록',
+  jobOutput: '{host}의 백그라운드 출력',
   closeTranscript: '기록 닫기',
   transcriptEmpty: '아직 실행한 명령이 없어요.',
   preparing: '클러스터를 준비하고 있어요. 명령은 미리 입력해도 돼요.',
