@@ -29,15 +29,16 @@ test('a settled lab rests until the next key, unless the learner keeps it runnin
     await expect.poll(() => waitAMinute(page).then(() => sign.isVisible())).toBe(true);
   };
   await letRest();
-  expect(await violations(page, { within: '.time' })).toEqual([]);
+  expect(await violations(page, { within: '.resting' })).toEqual([]);
 
   expect(await terminal.output('echo awake')).toContain('awake');
   await expect(sign).toHaveCount(0);
-  const { height } = (await page.locator('.time').boundingBox())!;
+  const box = await page.locator('.screens').boundingBox();
   await letRest();
-  expect(await page.locator('.time').boundingBox()).toMatchObject({ height });
+  expect(await page.locator('.screens').boundingBox()).toEqual(box);
+  await expect(sign.getByText(en.keepRunning)).toBeInViewport({ ratio: 1 });
   await sign.press('Enter');
-  await expect(page.locator('.time :focus')).toBeVisible();
+  await expect(page.locator('.screens :focus')).toBeAttached();
   await waitAMinute(page);
   await expect(sign).toHaveCount(0);
 });

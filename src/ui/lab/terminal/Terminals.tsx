@@ -5,6 +5,7 @@ import { sharedPrefixes } from '../map/model/names.ts';
 import { Icon } from '../../controls/icons.tsx';
 import { useLab } from '../context.tsx';
 import { replayProgress } from '../replay-progress.ts';
+import { RestSign } from '../time/RestSign.tsx';
 import { UndoButton } from '../time/UndoButton.tsx';
 import { enterTerminal, shownFrame, typeOn } from './enter.ts';
 import { ScreenView } from './screen/ScreenView.tsx';
@@ -91,6 +92,7 @@ export function Terminals({ t, hasShortcuts = true, note, actions, menu, childre
         <Busy host={active} t={t} />
         {lab.snapshot && <SnapshotRows host={active} t={t} />}
         <Transcript t={t} />
+        <RestSign t={t} />
       </div>
       <Troubles t={t} />
       <Unanswered host={active} t={t} />

@@ -1,12 +1,12 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { ComponentChildren, JSX } from 'preact';
-import { isByLearner } from '../../../client/script.ts';
+import { isByLearner, markedStep } from '../../../client/script.ts';
+import type { ScriptLine } from '../../../lab/index.ts';
 import { Icon } from '../../controls/icons.tsx';
 import { lazy } from '../../controls/lazy.tsx';
 import type { Messages } from '../../words/index.ts';
 import { useLab } from '../context.tsx';
 import { elapsed } from './elapsed.ts';
-import { RestSign } from './RestSign.tsx';
 import { timeUsedBy, type ShownTime } from './step-time.ts';
 import { SpeedButton, TimeMenu } from './TimeMenu.tsx';
 import { UndoButton } from './UndoButton.tsx';
@@ -30,6 +30,14 @@ interface Props {
 export function TimeBar({ t, onReset, neverRests = false, children }: Props): JSX.Element {
   const { lab, timeline, fastForward, layout, challenge } = useLab();
   const { time } = lab;
+  // The sign of a rest is in the terminal, so that has to be in sight of whoever watches the cluster.
+  const isWatched = layout.expanded.value === 'map' && layout.upperView.value !== 'editor';
+  // A challenge's result is the time on this clock.
+  const mayRest = !neverRests && !challenge && !isWatched;
+  useEffect(() => {
+    time.keepRunning('page', !mayRest);
+    return () => time.keepRunning('page', true);
+  }, [time, mayRest]);
   const stopped = time.isPaused || (lab.isReady && lab.isStopped);
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.target instanceof Element && event.target.closest('.more-menu, [popovertarget], dialog')) return;
@@ -41,7 +49,7 @@ export function TimeBar({ t, onReset, neverRests = false, children }: Props): JS
   // Once the learner has made an input, Undo stays: after an undo the script is empty, and removing the button would
   // lose the focus.
   const used = useRef(false);
-  used.current ||= timeline.earlierLabs.length > 0 || lab.lines.some(isByLearner);
+  used.current ||= timeline.earlierLabs.length > 0 || (lab.phase.is !== 'preparing' && hasOwnInput(lab.lines));
   const [shown, showTimeline] = useShownTime();
   const pauseLabel = stopped ? t.resume : t.pause;
   const skipLabel = time.isFastForwarding ? t.stopSkipping : t.settle;
@@ -76,8 +84,6 @@ export function TimeBar({ t, onReset, neverRests = false, children }: Props): JS
         <Elapsed />
       </span>
       <SpeedButton t={t} />
-      {/* A challenge's result is the time on this clock. */}
-      {!neverRests && !challenge && <RestSign t={t} />}
       <div class="history">{used.current && <Timeline t={t} />}</div>
       {used.current && <UndoButton t={t} />}
       <TimeMenu t={t} onReset={onReset ?? (() => lab.restart())}>
@@ -97,6 +103,10 @@ export function TimeBar({ t, onReset, neverRests = false, children }: Props): JS
     </div>
   );
 }
+
+/** The files that a lesson's set-up writes look like the learner's, but come before its first step. */
+const hasOwnInput = (lines: readonly ScriptLine[]): boolean =>
+  lines.slice(lines.findIndex(({ input }) => markedStep(input, 'step') !== undefined) + 1).some(isByLearner);
 
 /** What a small window shows outside the menu, and a function that shows or hides the timeline whatever the step. */
 function useShownTime(): [ShownTime, (isShown: boolean) => void] {

@@ -4,6 +4,7 @@ export const time = {
   pause: 'Pause',
   resume: 'Resume',
   resting: 'Clock resting',
+  keepRunning: 'Keep running',
   aboutResting: 'Nothing is changing, so the clock waits until you do something. Press to keep it running.',
   step: 'Step one event',
   speed: 'Speed',

@@ -6,6 +6,7 @@ export const time: typeof en.time = {
   pause: '일시 정지',
   resume: '계속',
   resting: '시계 쉬는 중',
+  keepRunning: '계속 돌리기',
   aboutResting: '바뀌는 것이 없어서 다음 입력까지 시계가 쉬고 있어요. 누르면 시간이 계속 흘러요.',
   step: '이벤트 하나 진행',
   speed: '배속',
