@@ -3,6 +3,7 @@ import { afterAll, expect, test } from 'vitest';
 import { FastForward } from '../../../src/client/fast-forward.ts';
 import { second } from '../../../src/lab/time.ts';
 import type { Lesson } from '../../../src/lessons/index.ts';
+import { JobOutput } from '../../../src/ui/lab/terminal/job-output.ts';
 import { Transcript } from '../../../src/ui/lab/terminal/transcript.ts';
 import { eventually, Page, stopEmulator } from '../../support/lesson-page/page.ts';
 
@@ -46,4 +47,11 @@ test("a job's output is in the transcript when it comes, and is no part of what 
 
   const replayed = entriesOf(await page.reload());
   await eventually(() => expect(replayed().at(-1)).toEqual(['hostname', page.host]));
+});
+
+test('pasted lines are not taken for the output of a job', () => {
+  const jobs = new JobOutput();
+  jobs.noteOutput('[1] 614\r\n');
+  jobs.noteKeys('\x1b[200~hostname\r\x1b[201~');
+  expect(jobs.take(['root@a:~# hostname', ''])).toBeUndefined();
 });

@@ -14,8 +14,11 @@ export class JobOutput {
   #interrupted = '';
   /** The keys of the line that is being typed. */
   #keys = '';
+  /** Pasted lines wait at the prompt for Enter, and look like output. */
+  #hasPastedLines = false;
 
   noteKeys(keys: string): void {
+    this.#hasPastedLines ||= keys.includes('\x1b[200~') && /[\r\n]/.test(keys);
     // Enter, Ctrl-C and Ctrl-U begin a new line.
     this.#keys = (this.#keys + keys).split(/[\r\x03\x15]/).at(-1)!;
   }
@@ -34,6 +37,7 @@ export class JobOutput {
   /** The shell has printed a new prompt. */
   reset(): void {
     this.#interrupted = '';
+    this.#hasPastedLines = false;
   }
 
   /**
@@ -42,7 +46,7 @@ export class JobOutput {
    */
   take(lines: readonly string[]): { rest: string[]; output: string } | undefined {
     const at = lines.findLastIndex(hasPrompt);
-    if (!this.#hasHadJobs || at < 0 || lines.at(-1) !== '') return undefined;
+    if (!this.#hasHadJobs || this.#hasPastedLines || at < 0 || lines.at(-1) !== '') return undefined;
     const line = lines[at]!;
     const prompt = /^.*?@[\w-]+:[^#$]*[#$]/.exec(line)![0];
     const typed = `${prompt} ${typedText(this.#keys)}`;
