@@ -19,6 +19,7 @@ export class ModelLab extends Lab {
   readonly #typed = new Map<string, string>();
   readonly #codeOf: (program: string) => Part<unknown>;
   #commandCount = 0;
+  #hasNews = false;
 
   /** @param codeOf gives the part that a program loads before it runs */
   constructor(header: LabHeader, codeOf: (program: string) => Part<unknown>) {
@@ -33,6 +34,13 @@ export class ModelLab extends Lab {
 
   override view(): View {
     return { ...this.#emptyView, hosts: this.#hosts, clock: { ...this.#emptyView.clock, now: this.now } };
+  }
+
+  /** Like the real one, it only shows the end of an instant. The base class also calls this while it's being made. */
+  override publish(): void {
+    if (!(#hasNews in this) || !this.#hasNews) return;
+    this.#hasNews = false;
+    this.output.emit({ type: 'view', view: this.view() });
   }
 
   #apply(input: Input): void {
@@ -89,6 +97,6 @@ export class ModelLab extends Lab {
 
   #change(host: string, change: Partial<HostView>): void {
     this.#hosts = { ...this.#hosts, [host]: { ...this.#hosts[host]!, ...change } };
-    this.output.emit({ type: 'view', view: this.view() });
+    this.#hasNews = true;
   }
 }
