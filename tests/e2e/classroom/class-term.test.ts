@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { expect, type Page } from '@playwright/test';
+import { expect, type Page, type Route } from '@playwright/test';
 import { writeHandIn } from '../../../src/features/classroom/model/hand-in-file.ts';
 import { day } from '../../../src/features/classroom/model/term.ts';
 import {
@@ -12,6 +12,7 @@ import {
 import { asCommand } from '../../../src/lessons/model/actions.ts';
 import { toText } from '../../../src/sharing/index.ts';
 import { fill } from '../../../src/ui/words/index.ts';
+import { commonWords } from '../../../src/ui/words/sections/common.ts';
 import { violations } from '../../support/axe.ts';
 import { readLesson } from '../../support/content.ts';
 import { typedSolutions } from '../../integration/course/typed-solutions.ts';
@@ -89,6 +90,12 @@ test(
       await expect(button(board, inClass.startLive)).toBeEnabled();
       await board.getByLabel(term.import).setInputFiles({ name: 'ben.txt', mimeType: 'text/plain', buffer });
       await expect(board.getByText(term.refused['not an archive'])).toBeVisible();
+      const held = new Promise<Route>((hold) => void board.route('**/class/import-rows', hold, { times: 1 }));
+      await board.getByLabel(term.import).setInputFiles(archive);
+      const rows = await held;
+      await button(board, commonWords.en.cancel).click();
+      await expect(board.getByRole('progressbar')).toBeHidden();
+      await Promise.all([board.waitForResponse('**/class/import-cancel'), rows.continue()]);
       await board.getByLabel(term.import).setInputFiles(archive);
       await passLink(board);
       await openTab('marks');

@@ -43,8 +43,13 @@ export class ArchiveError extends Error {
 }
 
 type Post = ClassConnection['post'];
-/** Reports the share that is done, from 0 to 1. */
-type OnProgress = (share: number) => void;
+
+export interface TransferOptions {
+  /** Reports the share that is done, from 0 to 1. */
+  readonly onProgress?: (share: number) => void;
+  /** Rejects the transfer with its reason, once the request that is under way has been answered. */
+  readonly signal?: AbortSignal;
+}
 
 /** About how many characters and rows go into one request. */
 const batch = { length: 1_000_000, rows: 1_000 };
@@ -54,18 +59,22 @@ const maxLine = 25_000_000;
 const asLines = (values: readonly object[]): Blob => new Blob(values.map((value) => `${JSON.stringify(value)}\n`));
 
 /** @param request posts as the class's teacher */
-export async function exportClass(request: Post, onProgress?: OnProgress): Promise<Blob> {
+export async function exportClass(request: Post, { onProgress, signal }: TransferOptions = {}): Promise<Blob> {
+  onProgress?.(0);
   const { head, rows, learners } = await request<ArchiveStart>('export', {});
   const parts = [asLines([head, ...rows])];
   let count = rows.length;
   for (const [i, learner] of learners.entries()) {
+    signal?.throwIfAborted();
     onProgress?.(i / learners.length);
     const own = await request<ArchiveRow[]>('export-learner', { learner });
     parts.push(asLines(own));
     count += own.length;
   }
   const text = new Blob([...parts, asLines([{ rows: count }])]);
-  return new Response(text.stream().pipeThrough(new CompressionStream('gzip'))).blob();
+  const file = await new Response(text.stream().pipeThrough(new CompressionStream('gzip'))).blob();
+  signal?.throwIfAborted();
+  return file;
 }
 
 /** Safari unpacks what it downloads, so the file may or may not be compressed. */
@@ -92,11 +101,12 @@ function parse(line: string): Record<string, unknown> {
 }
 
 /** Reads the whole file once, so that nothing is sent unless it's complete. */
-async function inspect(file: Blob): Promise<{ head: object; rows: number }> {
+async function inspect(file: Blob, signal: AbortSignal | undefined): Promise<{ head: object; rows: number }> {
   let head: Record<string, unknown> | undefined;
   let last: Record<string, unknown> = {};
   let lines = 0;
   for await (const line of linesOf(file)) {
+    signal?.throwIfAborted();
     if (lines++ === 0 && !line.includes('"swarmboxClass"')) break;
     last = parse(line);
     head ??= last;
@@ -122,23 +132,27 @@ async function* batchesOf(file: Blob): AsyncGenerator<object[]> {
 }
 
 /**
- * Creates a class from a file, with a new key for its teacher. The class appears whole or not at all.
+ * Creates a class from a file, with a new key for its teacher. The class appears whole or not at all, so the
+ * signal is ignored once the last request has been sent.
  * @throws ArchiveError, RefusedByServer, or another error if the server can't be reached
  */
 export async function importClass(
   post: Post,
   file: Blob,
-  { password = '', onProgress }: { password?: string; onProgress?: OnProgress } = {},
+  { password = '', onProgress, signal }: TransferOptions & { password?: string } = {},
 ): Promise<{ code: string; key: string }> {
-  const { head, rows: total } = await inspect(file);
+  onProgress?.(0);
+  const { head, rows: total } = await inspect(file, signal);
   let draft: { code: string; key: string } | undefined;
   try {
     draft = await post('import', { ...head, password });
     let sent = 0;
     for await (const rows of batchesOf(file)) {
+      signal?.throwIfAborted();
       await post('import-rows', { ...draft, rows });
       onProgress?.((sent += rows.length) / Math.max(total, 1));
     }
+    signal?.throwIfAborted();
     return await post('import-finish', { ...draft, rows: total });
   } catch (error) {
     // If the server can't be told, it deletes the draft by itself.

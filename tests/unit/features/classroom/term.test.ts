@@ -5,6 +5,7 @@ import { afterAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import { lessonFinder } from '../../../../src/features/classroom/cli/lesson-finder.ts';
 import { ArchiveError, exportClass, importClass } from '../../../../src/features/classroom/model/archive.ts';
 import { Sender } from '../../../../src/features/classroom/model/sender.ts';
+import type { ClassConnection } from '../../../../src/features/classroom/model/server-connection.ts';
 import { day, deletionOf } from '../../../../src/features/classroom/model/term.ts';
 import { archiveColumns } from '../../../../src/features/classroom/server/archive/tables.ts';
 import type { Database } from '../../../../src/features/classroom/server/database.ts';
@@ -57,6 +58,17 @@ const contentsOf = (database: Database): Promise<unknown[][]> =>
   Promise.all(
     ['classes', ...archiveColumns.keys()].map((table) => database.read(`SELECT * FROM ${table} ORDER BY 1, 2`)),
   );
+
+/** Requests, and a signal that is aborted as soon as one with this name is sent. */
+function canceledDuring(request: string, send: ClassConnection['post']) {
+  const [controller, names] = [new AbortController(), [] as string[]];
+  const post: typeof send = (name, body) => {
+    names.push(name);
+    if (name === request) controller.abort();
+    return send(name, body);
+  };
+  return { post, names, signal: controller.signal };
+}
 
 const all = kinds();
 afterAll(() => Promise.all(all.map(({ leave }) => leave())));
@@ -208,6 +220,36 @@ describe.each(all)('on $name', (kind) => {
     await importClass(target.post, file);
     expect(await target.post('rejoin', ann)).toMatchObject({ name: 'Ann' });
   });
+
+  test.each(['import', 'import-rows'])('an import that is canceled during %s leaves nothing', async (request) => {
+    const { file } = await fullClass();
+    const target = await classIn(await kind.open());
+    const before = await contentsOf(target.database);
+    const { post, signal } = canceledDuring(request, target.post);
+    await expect(importClass(post, file, { signal })).rejects.toThrow('aborted');
+    expect(await contentsOf(target.database)).toEqual(before);
+  });
+});
+
+test('an import that is canceled while its file is read sends nothing', async () => {
+  const { file } = await fullClass();
+  const post = vi.fn();
+  await expect(importClass(post, file, { signal: AbortSignal.abort() })).rejects.toThrow('aborted');
+  expect(post).not.toHaveBeenCalled();
+});
+
+test("an import that is canceled too late still gives the teacher the class's key", async () => {
+  const { room, file } = await fullClass();
+  const target = await classIn(openSqlite(':memory:'));
+  const { post, signal } = canceledDuring('import-finish', target.post);
+  expect(await importClass(post, file, { signal })).toEqual({ code: room.code, key: expect.any(String) });
+});
+
+test('an export that is canceled asks for no further learner, and makes no file', async () => {
+  const { room } = await fullClass();
+  const { post, signal, names } = canceledDuring('export-learner', room.ask);
+  await expect(exportClass(post, { signal })).rejects.toThrow('aborted');
+  expect(names).toEqual(['export', 'export-learner']);
 });
 
 test('an archive that is cut anywhere is refused before anything is sent', async () => {

@@ -1,5 +1,6 @@
 import { useState } from 'preact/hooks';
 import { lookUp, type Locale } from '../../../../ui/words/index.ts';
+import type { TransferOptions } from '../../model/archive.ts';
 import { classWords, termWords } from '../../words/index.ts';
 
 /**
@@ -14,19 +15,39 @@ export function problemText(error: unknown, locale: Locale, specific: Readonly<R
   );
 }
 
+interface RequestState {
+  readonly isBusy: boolean;
+  readonly problem: string;
+  /** The props for `Progress`, while work that reports its progress is under way. */
+  readonly progress?: { readonly share: number | undefined; readonly onCancel: () => void };
+}
+
+type Work = (options: Required<TransferOptions>) => Promise<unknown>;
+
+const idle: RequestState = { isBusy: false, problem: '' };
+
 /** Runs a form's requests one at a time, and remembers why the last one failed. */
-export function useRequest(locale: Locale): {
-  isBusy: boolean;
-  problem: string;
-  run: (work: () => Promise<unknown>) => void;
-} {
-  const [state, setState] = useState({ isBusy: false, problem: '' });
-  const run = (work: () => Promise<unknown>): void => {
+export function useRequest(locale: Locale): RequestState & { run: (work: Work) => void } {
+  const [state, setState] = useState(idle);
+  const run = (work: Work): void => {
     if (state.isBusy) return;
-    setState({ isBusy: true, problem: '' });
-    work().then(
-      () => setState({ isBusy: false, problem: '' }),
-      (error: unknown) => setState({ isBusy: false, problem: problemText(error, locale) }),
+    const controller = new AbortController();
+    const { signal } = controller;
+    // Canceled work cleans up unseen, and may end after the next has begun.
+    const show = (next: Partial<RequestState>): void => {
+      if (!signal.aborted) setState({ ...idle, ...next });
+    };
+    const onCancel = (): void => {
+      show(idle);
+      controller.abort();
+    };
+    // A bar that stands at zero would look stuck.
+    const onProgress = (share: number): void =>
+      show({ isBusy: true, progress: { share: share || undefined, onCancel } });
+    show({ isBusy: true });
+    work({ signal, onProgress }).then(
+      () => show(idle),
+      (error: unknown) => show({ problem: problemText(error, locale) }),
     );
   };
   return { ...state, run };

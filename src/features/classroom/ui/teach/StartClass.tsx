@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
+import { Progress } from '../../../../ui/controls/Progress.tsx';
 import { siteRoot } from '../../../../ui/layout/site-root.ts';
 import { stopAsking } from '../../../../ui/storage/visit.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
@@ -46,8 +47,7 @@ export function StartClass({ locale, server, items, lesson }: Props): JSX.Elemen
   const [idleDays, setIdleDays] = useState('');
   const [typedDay, setTypedDay] = useState<string>();
   const [password, setPassword] = useState(takeLinkedPassword);
-  const [imported, setImported] = useState<number>();
-  const { isBusy, problem, run } = useRequest(locale);
+  const { isBusy, problem, progress, run } = useRequest(locale);
   useEffect(() => {
     const follow = (): void => setPassword((typed) => takeLinkedPassword() || typed);
     addEventListener('hashchange', follow);
@@ -69,12 +69,7 @@ export function StartClass({ locale, server, items, lesson }: Props): JSX.Elemen
     // The same file may be chosen again, as after a wrong password.
     field.value = '';
     if (!file) return;
-    run(() => {
-      setImported(0);
-      return importClass(connectToClass(siteRoot()).post, file, { password, onProgress: setImported })
-        .then(openBoard)
-        .finally(() => setImported(undefined));
-    });
+    run((options) => importClass(connectToClass(siteRoot()).post, file, { ...options, password }).then(openBoard));
   };
   return (
     <form
@@ -119,8 +114,8 @@ export function StartClass({ locale, server, items, lesson }: Props): JSX.Elemen
           {w.import}
           <input type="file" class="vh" onChange={(event) => importFrom(event.currentTarget)} />
         </label>
-        {imported !== undefined && <progress aria-label={w.import} value={imported} />}
       </div>
+      {progress && <Progress locale={locale} label={w.import} {...progress} />}
     </form>
   );
 }

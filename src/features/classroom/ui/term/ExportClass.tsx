@@ -1,8 +1,8 @@
-import { useState } from 'preact/hooks';
 import type { JSX } from 'preact';
+import { Progress } from '../../../../ui/controls/Progress.tsx';
 import { saveFile } from '../../../../ui/controls/save-file.ts';
 import type { Locale } from '../../../../ui/words/index.ts';
-import { exportClass } from '../../model/archive.ts';
+import { exportClass, type TransferOptions } from '../../model/archive.ts';
 import { termWords } from '../../words/index.ts';
 import type { BoardState } from '../state/board.ts';
 import { useRequest } from '../state/use-request.ts';
@@ -11,10 +11,9 @@ import { dateValue } from './dates.ts';
 /** Saves the whole class as one file. */
 export function ExportClass({ locale, board }: { locale: Locale; board: BoardState }): JSX.Element {
   const w = termWords[locale];
-  const [share, setShare] = useState(0);
-  const { isBusy, problem, run } = useRequest(locale);
-  const save = async (): Promise<void> => {
-    const archive = await exportClass((name, body) => board.request(name, body), setShare);
+  const { isBusy, problem, progress, run } = useRequest(locale);
+  const save = async (options: TransferOptions): Promise<void> => {
+    const archive = await exportClass((name, body) => board.request(name, body), options);
     saveFile(
       `${board.teacher.code}-${dateValue(board.serverTime.peek())}.swarmbox-class.gz`,
       archive,
@@ -28,7 +27,7 @@ export function ExportClass({ locale, board }: { locale: Locale; board: BoardSta
       <button type="button" class="btn" aria-disabled={isBusy} onClick={() => run(save)}>
         {w.export}
       </button>
-      {isBusy && <progress aria-label={w.export} value={share} />}
+      {progress && <Progress locale={locale} label={w.export} {...progress} />}
       {problem && <p role="alert">{problem}</p>}
     </section>
   );
