@@ -8,6 +8,7 @@ import { guide } from './output/guide.ts';
 import { keptFile, outsideFile } from './output/overrides.ts';
 import { variablesFile } from './output/shell.ts';
 import { stackFile } from './output/stack-file.ts';
+import { lockedPath } from './passwords.ts';
 import { Plan, swarmName, type Draft } from './plan.ts';
 import { fates, keysWith } from './rules/fates.ts';
 import { convertImage, keepImageOutside } from './rules/images.ts';
@@ -130,7 +131,7 @@ export function convert(folder: Folder, given: Options = {}): Conversion | Refus
     'secrets/',
     'backups/',
     '.converted',
-    'passwords.enc',
+    lockedPath,
     ...plan.files.flatMap(({ path, isPrivate }) => (isPrivate && !path.startsWith('secrets/') ? path : [])),
   ];
   const kept = keptFile(plan);

@@ -3,6 +3,9 @@ import { isSecretName } from '../sharing/secrets/names.ts';
 import { textIn } from './folder.ts';
 import type { Content } from './types.ts';
 
+/** The encrypted file that stands in for the private ones in a download. */
+export const lockedPath = 'passwords.enc';
+
 /** Whether a setting's whole value is a password. */
 export const isPassword = (name: string, value: string): boolean =>
   isSecretName(name) && !/^(|true|false|yes|no|0|1|\/run\/secrets\/\S+)$/i.test(value);
