@@ -25,7 +25,8 @@ export interface Draft {
 
 /** Something that holds data on the old server. */
 export type Store =
-  | { readonly kind: 'volume'; readonly name: string }
+  /** `own`: a driver or its options say where the data is. `unknown`: it's external, so only the old server knows. */
+  | { readonly kind: 'volume'; readonly name: string; readonly storage: 'plain' | 'own' | 'unknown' }
   | { readonly kind: 'path'; readonly path: string }
   /** It has no name there, so its data has to be copied out of the container. */
   | ({ readonly kind: 'unnamed' } & Readonly<Record<'key' | 'name' | 'service' | 'target', string>>);

@@ -1,4 +1,5 @@
-import { say } from '../../i18n/text.ts';
+import { say, type Text, type Values } from '../../i18n/text.ts';
+import { isWithin } from '../../lab/rules/workloads.ts';
 import { quoted, shellWord } from '../../shell/shell-word.ts';
 import type { Plan, Store } from '../plan.ts';
 import { dataFoldersOf, unbuilt } from '../rules/data-folders.ts';
@@ -89,6 +90,36 @@ function copyCommand(plan: Plan, old: OldServer, store: Store): string {
   }
 }
 
+/** Whether a copy would land in the wrong place: in a plain volume instead of a driver's storage, or over the project. */
+const isUncopyable = (plan: Plan, store: Store): boolean =>
+  store.kind === 'volume'
+    ? store.storage === 'own'
+    : store.kind === 'path' && isWithin(plan.folder.directory, store.path);
+
+/** A message as a word of a command. */
+const messageOf = (plan: Plan, template: Text, values: Values = {}): string =>
+  quoted(say(template, values)[plan.options.language ?? 'en']);
+
+const refusal = (condition: string, message: string): string => `if ${condition}; then\n  echo ${message}; false\nfi`;
+
+/** Commands that fail if a copy would mix with what is here, or lose its kind of storage. */
+function copyGuards(plan: Plan, old: OldServer, store: Store): string[] {
+  if (store.kind === 'path') {
+    const path = shellPath(plan, store.path);
+    // A folder that can't be read counts as full, because `ls` prints an error.
+    const isInUse = `[ -e ${path} ] && [ -n "$(ls -A ${path} 2>&1)" ]`;
+    return [refusal(isInUse, `${path}: ${messageOf(plan, guideWords.pathInUse)}`)];
+  }
+  const name = shellWord(store.name);
+  const isNew = `! docker volume inspect --format '{{.Name}} already exists' ${name} 2>/dev/null`;
+  if (store.kind === 'unnamed' || store.storage === 'plain') return [isNew];
+  const storage = `${old.docker} volume inspect --format '{{.Driver}}{{range .Options}} {{.}}{{end}}' ${name}`;
+  return [
+    isNew,
+    refusal(`${storage} | grep -vx local`, messageOf(plan, guideWords.notPlainVolume, { name: store.name })),
+  ];
+}
+
 /**
  * A PostgreSQL whose tag names no version counts as 18 or later. An earlier one has a volume of its own one level down,
  * which would hide the stack's, so the database would start empty.
@@ -100,8 +131,7 @@ const postgresGuards = (plan: Plan, old: OldServer): string[] =>
       !/:\D*\d/.test(unbuilt(plan, spec).spec.image ?? '') && dataFoldersOf(plan, spec).includes('/var/lib/postgresql');
     if (!isAssumed || !databaseIn(plan, service) || spec.volumes?.some(({ target }) => target === below)) return [];
     const mounts = `${old.docker} inspect --format '{{range .Mounts}}{{println .Destination}}{{end}}' ${old.container(service)}`;
-    const message = say(guideWords.olderPostgres, { service })[plan.options.language ?? 'en'];
-    return `if ${mounts} | grep -qx ${below}; then\n  echo ${quoted(message)}; false\nfi`;
+    return refusal(`${mounts} | grep -qx ${below}`, messageOf(plan, guideWords.olderPostgres, { service }));
   });
 
 /** Removing the containers keeps them from starting again after a reboot, and frees the networks' names. */
@@ -109,14 +139,7 @@ function cutoverCommands(plan: Plan, old: OldServer, copied: readonly Store[]): 
   const compose = `${old.docker} compose -p ${plan.read.project.name}`;
   if (copied.length === 0) return chain([...postgresGuards(plan, old), `${compose} down`]);
   // Pasted a second time, the copies would put old files over those that the stack has written since.
-  const guards = [
-    `${old.containers} | grep .`,
-    ...copied.flatMap((store) =>
-      store.kind === 'path'
-        ? []
-        : `! docker volume inspect --format '{{.Name}} already exists' ${shellWord(store.name)} 2>/dev/null`,
-    ),
-  ];
+  const guards = [`${old.containers} | grep .`, ...copied.flatMap((store) => copyGuards(plan, old, store))];
   const copies = copied.map((store) => copyCommand(plan, old, store));
   return chain([
     ...guards,
@@ -131,7 +154,8 @@ function cutoverCommands(plan: Plan, old: OldServer, copied: readonly Store[]): 
 export function dataCommands(plan: Plan, isRemote: boolean) {
   const old = oldServer(plan, isRemote);
   const stores = [...plan.work.stores.values()];
-  const copied = stores.filter(({ kind }) => isRemote || kind === 'unnamed');
+  const moved = stores.filter(({ kind }) => isRemote || kind === 'unnamed');
+  const copied = moved.filter((store) => !isUncopyable(plan, store));
   return {
     ...backupCommands(plan, old),
     versions: [...plan.work.versions].flatMap(([variable, { service }]) =>
@@ -144,6 +168,9 @@ export function dataCommands(plan: Plan, isRemote: boolean) {
     checks: stores.flatMap((store) =>
       store.kind === 'volume' && !isRemote ? `docker volume inspect --format '{{.Name}}' ${shellWord(store.name)}` : [],
     ),
+    notCopied: moved
+      .filter((store) => isUncopyable(plan, store))
+      .map((store) => (store.kind === 'path' ? shellPath(plan, store.path) : store.name)),
     hasCopies: copied.length > 0,
     cutover: cutoverCommands(plan, old, copied),
     // Compose creates a missing source as a folder, but Swarm rejects the task.

@@ -34,10 +34,9 @@ export function guide(plan: Plan, changes: readonly Change[], { isCopied, isRemo
   const text = (template: Text): string => say(template, { stack: name })[language];
   const step = (template: Text, commands: readonly string[]): string[] =>
     commands.length > 0 ? [text(template), markdownBlock(commands.join('\n'), 'sh').trimEnd()] : [];
-  const section = (title: Text, ...parts: readonly GuidePart[][]): GuidePart[] => [
-    `## ${text(title)}`,
-    ...(parts.flat().length > 0 ? parts.flat() : [text(words.nothing)]),
-  ];
+  let sections = 0;
+  const section = (title: Text, ...parts: readonly GuidePart[][]): GuidePart[] =>
+    parts.flat().length > 0 ? [`## ${++sections}. ${text(title)}`, ...parts.flat()] : [];
   const item = (change: Change): string => `- ${markdownText(`${headline(change, language)} ${change.why[language]}`)}`;
   const listOf = (template: Text, entries: readonly Change[]): string[] =>
     entries.length > 0 ? [text(template), entries.map(item).join('\n')] : [];
@@ -95,6 +94,7 @@ export function guide(plan: Plan, changes: readonly Change[], { isCopied, isRemo
       step(words.checkVolumes, data.checks),
       step(words.versions, data.versions),
       step(words.dump, data.dumps),
+      data.notCopied.length > 0 ? [text(words.notCopied), markdownBlock(data.notCopied.join('\n')).trimEnd()] : [],
       step(data.hasCopies ? words.cutoverWithCopies : words.cutover, data.cutover),
       step(words.folders, data.folders),
     ),

@@ -50,14 +50,19 @@ const boundFolder = ({ driver_opts: options = {} }: Volume): string | undefined 
 const isOnNetwork = ({ driver = 'local', driver_opts: options = {} }: Volume): boolean =>
   driver === 'local' && /^(nfs4?|cifs|smb3?|ceph|glusterfs)$/.test(options['type'] ?? '');
 
+function storageOf({ external, driver = 'local', driver_opts: options = {} }: Volume): 'plain' | 'own' | 'unknown' {
+  if (external) return 'unknown';
+  return driver === 'local' && Object.keys(options).length === 0 ? 'plain' : 'own';
+}
+
 /** Notes that the old server has a volume's data, and returns the volume. An unnamed one gets a key and a name. */
 function storeOf(plan: Plan, owner: string, { source, target = '' }: Mount): { key: string; volume: Volume } {
   const { volumes } = plan.read.project;
   if (source !== undefined) {
     const volume = volumes[source] ?? { name: `${plan.name}_${source}` };
-    const path = boundFolder(volume);
+    const [{ name }, path] = [volume, boundFolder(volume)];
     if (!isOnNetwork(volume))
-      plan.work.stores.set(volume.name, path ? { kind: 'path', path } : { kind: 'volume', name: volume.name });
+      plan.work.stores.set(name, path ? { kind: 'path', path } : { kind: 'volume', name, storage: storageOf(volume) });
     return { key: source, volume };
   }
   let key = swarmName(`${owner}${target}`);

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
@@ -15,7 +15,7 @@ function server(...project: Parameters<typeof converted>) {
     for (const { path, content } of files) if (!path.includes('/')) writeFileSync(join(folder.path, path), content);
   };
   const bash = (script: string, docker = ':'): string =>
-    spawnSync('bash', ['-c', `OLD_SERVER=old; docker() { ${docker}; }\n${script}`], {
+    spawnSync('bash', ['-c', `OLD_SERVER=old STACK_PROJECT=$PWD; docker() { ${docker}; }\n${script}`], {
       cwd: folder.path,
       encoding: 'utf8',
     }).stdout;
@@ -96,6 +96,52 @@ it.each([
   expect(['shop stop', 'tar -xpf', 'shop down'].map((part) => at.read('calls').includes(part))).toEqual(
     Array(3).fill(isCopied),
   );
+});
+
+it.each([
+  ['is empty', [], true],
+  ['has files', ['.photo'], false],
+])("doesn't mix the old server's files with a folder here that %s", (_, files, isCopied) => {
+  using at = server(withData, moved);
+  mkdirSync(join(at.path, 'uploads'));
+  for (const name of files) writeFileSync(join(at.path, 'uploads', name), '');
+  expect(at.run('compose -p shop stop', logging()).includes('/uploads: ')).toBe(!isCopied);
+  expect(at.read('calls').includes('shop stop')).toBe(isCopied);
+});
+
+it.each([
+  ["a plugin's volume", 'files:/files', 'driver: rexray/ebs', 'shop_files'],
+  ['a volume on a disk of its own', 'files:/files', 'driver_opts: { type: ext4, device: /dev/sdb1 }', 'shop_files'],
+  ["the project's folder", '.:/files', '', '"${STACK_PROJECT}"'],
+])("says that it doesn't copy %s", (_, mount, volume, name) => {
+  const project = `services: { app: { image: "app:1", volumes: ["${mount}"] } }\nvolumes: { files: { ${volume} } }`;
+  const guide = converted(project, { choices: { ...moved.choices, 'app.mount./files': 'node' } }).file('DEPLOY.md');
+  expect(guide).not.toContain('tar -xpf');
+  expect(/don't copy these.*\n\n```\n(.*)/.exec(guide)?.[1]).toBe(name);
+});
+
+it.each([
+  ['local', true],
+  ['rexray/ebs', false],
+  ['local nfs', false],
+])("only copies an external volume if it's a plain one: %s", (storage, isCopied) => {
+  using at = server(withData.replace('{ data: }', '{ data: { external: true } }'), moved);
+  const printed = at.run('compose -p shop stop', logging(`*Driver*) echo ${storage};;`));
+  expect(printed.includes('data has a driver')).toBe(!isCopied);
+  expect(at.read('calls').includes('shop stop')).toBe(isCopied);
+});
+
+it('numbers only the steps that have something to do', () => {
+  const guide = converted('services: { web: { image: "nginx:1.27" } }').file('DEPLOY.md');
+  expect(guide.match(/(?<=^## ).*/gm)).toEqual([
+    '1. Prepare the nodes',
+    '2. Move the data',
+    '3. Deploy',
+    '4. Check',
+    '5. Release',
+    '6. Roll back',
+  ]);
+  expect(guide).not.toMatch(/step \d/);
 });
 
 it.each([{}, moved])("goes back to Compose with the stack's data and versions: %j", (options) => {
