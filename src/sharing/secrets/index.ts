@@ -1,7 +1,7 @@
 import type { Script, ScriptMoment } from '../../lab/index.ts';
 import { Names } from './names.ts';
 import { passagesIn, stringsIn, type Passage, type SecretPlace } from './passages.ts';
-import { signsIn, type SecretKind, type Sign } from './signs.ts';
+import { firstOfEachValue, signsIn, type SecretKind, type Sign } from './signs.ts';
 
 /* The search for secrets in anything that is made for someone else: a link, a hand-in, embed code or a report. */
 
@@ -38,15 +38,18 @@ function valuesIn(supplied: readonly string[]): Set<string> {
   return new Set([...signs.map(({ value }) => value), ...code, ...lines]);
 }
 
-function describe({ place, text, scriptLines }: Passage, sign: Sign, values: readonly string[]): FoundSecret {
-  const rows = text.slice(0, sign.index + 1).split('\n');
-  const from = sign.index + 1 - rows.at(-1)!.length;
+function lineCountAt({ text, scriptLines = [] }: Passage, index: number): number | undefined {
+  // A file is saved as a whole, so its rows needn't be counted.
+  const row = scriptLines.length > 1 ? text.slice(0, index + 1).split('\n').length - 1 : 0;
+  return scriptLines[row] ?? scriptLines[0];
+}
+
+function excerptAt(text: string, index: number, values: readonly string[]): string {
+  const from = text.lastIndexOf('\n', index) + 1;
   const line = text.slice(from).split('\n', 1)[0]!.trim();
   const masked = values.reduce((rest, value) => rest.replaceAll(value, '•••'), line);
   const start = Math.max(0, masked.indexOf('•••') - longestExcerpt + 20);
-  const excerpt = `${start > 0 ? '…' : ''}${masked.slice(start, start + longestExcerpt)}`;
-  const lineCount = scriptLines?.[rows.length - 1] ?? scriptLines?.[0];
-  return { ...place, kind: sign.kind, value: sign.value, excerpt, lineCount };
+  return `${start > 0 ? '…' : ''}${masked.slice(start, start + longestExcerpt)}`;
 }
 
 /**
@@ -74,8 +77,16 @@ export function findSecrets(passages: readonly Passage[], supplied: unknown = []
     .flatMap((sign) => passages.map((each) => [each, { ...sign, index: each.text.indexOf(sign.value) }] as const))
     .filter(([, { index }]) => index >= 0);
   const values = [...distinct.keys()].filter((value) => value !== '').sort((a, b) => b.length - a.length);
-  const found = [...own, ...elsewhere].map(([passage, sign]) => describe(passage, sign, values));
-  return joinSecrets([found.sort((a, b) => (a.lineCount ?? -1) - (b.lineCount ?? -1))]);
+  const places = [...own, ...elsewhere]
+    .map(([passage, sign]) => ({ passage, ...sign, lineCount: lineCountAt(passage, sign.index) }))
+    .sort((a, b) => (a.lineCount ?? -1) - (b.lineCount ?? -1));
+  return firstOfEachValue(places).map(({ passage: { place, text }, kind, value, index, lineCount }) => ({
+    ...place,
+    kind,
+    value,
+    excerpt: excerptAt(text, index, values),
+    lineCount,
+  }));
 }
 
 /**
@@ -97,7 +108,7 @@ export function labBefore({ header, lines }: Script, secrets: readonly FoundSecr
 
 /** The secrets of several labs as one list, which has each of them once. */
 export const joinSecrets = (lists: readonly (readonly FoundSecret[])[]): FoundSecret[] =>
-  lists.flat().filter(({ value }, i, all) => all.findIndex((other) => other.value === value) === i);
+  firstOfEachValue(lists.flat());
 
 /** A command with dots in place of its secrets. */
 export const withoutSecrets = (text: string): string =>

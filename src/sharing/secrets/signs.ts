@@ -123,6 +123,10 @@ export function signsIn(source: string, names: Names, path?: string): Sign[] {
       if (names.isSecretFile(groups!['path']!)) add('password', groups!['value']!, index);
   if (path !== undefined && names.isSecretFile(path) && found.length === 0)
     for (const { 0: line, index } of text.matchAll(/^.+/gm)) add('password', line, index);
+  return firstOfEachValue(found.sort((a, b) => a.index - b.index));
+}
+
+export function firstOfEachValue<T extends { readonly value: string }>(found: readonly T[]): T[] {
   const seen = new Set<string>();
-  return found.sort((a, b) => a.index - b.index).filter(({ value }) => !seen.has(value) && seen.add(value));
+  return found.filter(({ value }) => !seen.has(value) && seen.add(value));
 }
