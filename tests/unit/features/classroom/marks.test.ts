@@ -5,6 +5,7 @@ import type { Gradebook, Homework, ReplayResult } from '../../../../src/features
 import { labsOfLesson } from '../../../../src/features/classroom/model/marks/file-labs.ts';
 import { day } from '../../../../src/features/classroom/model/term.ts';
 import { labBody } from '../../../../src/features/classroom/model/work/entries.ts';
+import { statement } from '../../../../src/features/classroom/server/database.ts';
 import { grade } from '../../../../src/features/classroom/server/marks/grade.ts';
 import { GradingQueue, type GradingJob } from '../../../../src/features/classroom/server/marks/grading-queue.ts';
 import type { Lesson } from '../../../../src/lessons/model/schema.ts';
@@ -138,6 +139,18 @@ describe.each(all)('on $name', (kind) => {
     await room.gradeAll(grader);
     expect(grader.mock.calls.map(([job]) => job.item)).toEqual([`shift/${shift}`, item]);
     expect(await room.marks()).toMatchObject([{ score: 1 }]);
+  });
+
+  test('grades a long queue in order, without sorting it again for every submission', async () => {
+    const room = await open();
+    const parts = Array.from({ length: 400 }, (_, n) => `${n}`);
+    const insert =
+      "INSERT INTO submissions (id, learner, item, part, received, body) VALUES ($1, 'a', 'b', $1, $2, '')";
+    await room.database.write(parts.map((part, n) => statement(insert, part, n)));
+    const [grader, read] = [vi.fn(passing), vi.spyOn(room.database, 'read')];
+    await room.gradeAll(grader);
+    expect(grader.mock.calls.map(([job]) => job.part)).toEqual(parts);
+    expect(read.mock.calls.filter(([sql]) => sql.includes('ORDER BY')).length).toBeLessThan(parts.length);
   });
 
   test('shows copies to the teacher, and a learner only their own marks', async () => {

@@ -16,6 +16,11 @@ const failed = JSON.stringify({ verdict: 'failed', solved: [] } satisfies Replay
 const retryEvery = 3_600_000;
 /** Milliseconds for which one submission may hold up the others. */
 const patience = 10_000;
+/**
+ * The queue is sorted again for every submission, so that urgent work gets ahead. Sorting a long queue holds up the
+ * server, so that waits until this share of it is graded.
+ */
+const sharePerSort = 1 / 200;
 
 /**
  * Grades each submission once, and stores the result, so that no later release can change it. That is also why work
@@ -51,7 +56,7 @@ export class GradingQueue {
       await this.#database.write([statement('UPDATE submissions SET result = NULL WHERE result = $1', failed)]);
       this.#retryAt = this.#now() + retryEvery;
     }
-    for (let job = await this.#next(false); job; job = await this.#next(false)) {
+    for await (const job of this.#jobs(false)) {
       const postponed = new AbortController();
       const grading = this.#gradeOne(job, postponed.signal);
       if (await endsWithin(grading, patience)) continue;
@@ -66,7 +71,7 @@ export class GradingQueue {
   #openSlowLane(begun?: Promise<void>): Promise<void> {
     const gradeAll = async (): Promise<void> => {
       await begun;
-      for (let job = await this.#next(true); job; job = await this.#next(true)) await this.#gradeOne(job);
+      for await (const job of this.#jobs(true)) await this.#gradeOne(job);
     };
     return (this.#slowLane ??= gradeAll().finally(() => (this.#slowLane = undefined)));
   }
@@ -82,8 +87,19 @@ export class GradingQueue {
     );
   }
 
-  /** Shifts come first, because a teacher may be watching an exam. */
-  async #next(isSlow: boolean): Promise<StoredJob | undefined> {
+  /** The submissions of a lane, until it has none. Another server may take some of them meanwhile. */
+  async *#jobs(isSlow: boolean): AsyncGenerator<StoredJob> {
+    for (let ids = await this.#waiting(isSlow); ids.length > 0; ids = await this.#waiting(isSlow))
+      for (const id of ids.slice(0, Math.ceil(ids.length * sharePerSort)))
+        yield* await this.#database.read<StoredJob>(
+          `SELECT id, item, part, body, (SELECT class FROM learners WHERE learners.id = submissions.learner) AS class
+          FROM submissions WHERE id = $1 AND result IS NULL`,
+          id,
+        );
+  }
+
+  /** The IDs that wait in a lane. Shifts come first, because a teacher may be watching an exam. */
+  async #waiting(isSlow: boolean): Promise<string[]> {
     const slow = [...this.#slow];
     const waiting = await this.#database.read<{ id: string }>(
       `SELECT id FROM submissions AS waiting WHERE result IS NULL
@@ -93,14 +109,7 @@ export class GradingQueue {
     );
     const ids = new Set(waiting.map(({ id }) => id));
     for (const id of slow) if (!ids.has(id)) this.#slow.delete(id);
-    const next = [...ids].find((id) => this.#slow.has(id) === isSlow);
-    if (next === undefined) return undefined;
-    const [job] = await this.#database.read<StoredJob>(
-      `SELECT id, item, part, body, (SELECT class FROM learners WHERE learners.id = submissions.learner) AS class
-      FROM submissions WHERE id = $1 AND result IS NULL`,
-      next,
-    );
-    return job;
+    return [...ids].filter((id) => this.#slow.has(id) === isSlow);
   }
 }
 
