@@ -19,6 +19,7 @@ await build({
     astro: 'src/publish/embeds/astro.ts',
     threads: 'src/features/rehearsal/cli/trial-threads.ts',
     proofs: 'src/bin/shared/proof-threads.ts',
+    files: 'src/features/classroom/cli/file-threads.ts',
     grading: 'src/features/classroom/cli/grading-thread.ts',
   },
   plugins: [

@@ -2,19 +2,14 @@ import { readFileSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
 import { fail, readOptions } from '../../cli/options.ts';
 import { ProgressLine } from '../../cli/progress-line.ts';
-import { openLocalLab } from '../../lab/run/local-port.ts';
 import { textOfFile } from '../../text/text-file.ts';
-import { allRevisions } from '../../lessons/model/revisions.ts';
-import { cleanName } from '../../text/clean-name.ts';
 import { terminalText } from '../../text/escape.ts';
 import { generatorVersion } from '../../features/on-call/model/id.ts';
 import { maxShiftFile, readShiftFile, type ShiftHandIn } from '../../features/on-call/model/shift/hand-in.ts';
-import { formatShiftId, parseShiftId, type ShiftId } from '../../features/on-call/model/shift/id.ts';
+import { parseShiftId, type ShiftId } from '../../features/on-call/model/shift/id.ts';
 import type { ShiftMarks } from '../../features/on-call/model/shift/marks.ts';
-import { isOrdinary, type IncidentGrade } from '../../features/on-call/model/shift/verdict.ts';
+import { isOrdinary } from '../../features/on-call/model/shift/verdict.ts';
 import { maxFile, readHandIn, type ReceivedFile } from '../../features/classroom/model/hand-in-file.ts';
-import { gradeLessonFile, gradeShiftSection } from '../../features/classroom/model/marks/grade-file.ts';
-import type { GradingTools } from '../../features/classroom/model/marks/grade-submission.ts';
 import {
   csvReport,
   jsonReport,
@@ -22,7 +17,11 @@ import {
   type LessonMarks,
   type Unreadable,
 } from '../../features/classroom/cli/grade-report.ts';
-import { lessonFinder } from '../../features/classroom/cli/lesson-finder.ts';
+import { fileThreads, gradeFile, type FileJob, type GradedFile } from '../../features/classroom/cli/file-threads.ts';
+import { Pool } from '../../threads/pool.ts';
+
+/** A thread has to load and warm up the emulator, which takes about as long as grading this many files. */
+const filesPerThread = 3;
 
 const usage = `usage: swarmbox grade [OPTIONS] FILE …
   Grades the hand-in files of lessons, challenges and on-call shifts by replaying them. Each step or incident that the
@@ -47,7 +46,7 @@ if (positionals.length === 0) fail(usage);
 if (values.json && values.csv) fail('Choose either --json or --csv.');
 const required = values.shift === undefined ? undefined : shiftOption(values.shift);
 const progress = new ProgressLine();
-const tools: GradingTools = { openLab: openLocalLab, loadLesson: await lessonsOf(values.course) };
+const published = await lessonsOf(values.course);
 
 function shiftOption(text: string): ShiftId {
   const shift = parseShiftId(text.replace(/^.*#shift=/s, ''));
@@ -59,12 +58,12 @@ function shiftOption(text: string): ShiftId {
   return fail(`--shift must be a shift's ID, such as 2-medium-3-4127, or its link, not ${JSON.stringify(text)}`);
 }
 
-async function lessonsOf(folder: string | undefined): Promise<GradingTools['loadLesson']> {
-  if (folder === undefined) return lessonFinder();
+async function lessonsOf(folder: string | undefined): Promise<FileJob['published']> {
+  if (folder === undefined) return undefined;
   progress.show('Reading the course');
   const { readCourse } = await import('../shared/own-course.ts');
-  const { published, isBuiltIn } = (await readCourse(folder, { isForClass: true })).course;
-  return lessonFinder(isBuiltIn ? undefined : published);
+  const { course } = await readCourse(folder, { isForClass: true });
+  return course.isBuiltIn ? undefined : course.published;
 }
 
 /** Returns the hand-in, or the reason why the file can't be graded. */
@@ -88,41 +87,28 @@ function read(file: string): ShiftHandIn | ReceivedFile | string {
   }
 }
 
-async function gradeShift(file: string, handIn: ShiftHandIn): Promise<ShiftMarks> {
-  const { name, shift, sections } = handIn;
-  const marks = { name: cleanName(name) || basename(file), file, shift: formatShiftId(required ?? shift) };
-  if (required && formatShiftId(shift) !== marks.shift) {
-    const rejection: IncidentGrade = { verdict: 'otherShift', detail: formatShiftId(shift) };
-    return { ...marks, grades: Array.from({ length: required.length }, () => rejection) };
-  }
-  const grades: IncidentGrade[] = [];
-  for (const index of sections.keys()) grades.push(await gradeShiftSection(handIn, index, tools));
-  return { ...marks, grades };
-}
-
-/** Returns the marks, or the reason why the file can't be graded. */
-async function gradeLesson(file: string, handIn: ReceivedFile): Promise<LessonMarks | string> {
-  const { name, lesson, revision = 1 } = handIn;
-  const content = await tools.loadLesson(lesson);
-  if (!content) return `The course has no lesson "${lesson}". If it's from your own course, add --course FOLDER.`;
-  const outOf = (allRevisions(content)[revision - 1] ?? content.steps).length;
-  return { name: name || basename(file), file, lesson, outOf, ...(await gradeLessonFile(handIn, tools)) };
-}
-
 const handIns = [...new Set(positionals)].map((file) => ({ file, handIn: read(file) }));
 // The two kinds have different columns.
 const isCsvOfShifts = values.csv && handIns.some(({ handIn }) => typeof handIn === 'object' && 'shift' in handIn);
-const report = { shifts: [] as ShiftMarks[], lessons: [] as LessonMarks[], unreadable: [] as Unreadable[] };
-for (const [done, { file, handIn }] of handIns.entries()) {
-  progress.show(`Grading ${basename(file)}`, { done, total: handIns.length });
-  if (typeof handIn === 'string') report.unreadable.push({ file, error: handIn });
-  else if ('shift' in handIn) report.shifts.push(await gradeShift(file, handIn));
-  else {
-    const marks = isCsvOfShifts ? 'With --csv, grade lessons and shifts separately.' : await gradeLesson(file, handIn);
-    if (typeof marks === 'string') report.unreadable.push({ file, error: marks });
-    else report.lessons.push(marks);
-  }
+const threads = { ...fileThreads, count: Math.min(fileThreads.count, Math.floor(handIns.length / filesPerThread)) };
+const pool = new Pool(gradeFile, threads.count > 1 ? threads : undefined);
+
+async function grade(file: string, handIn: ReturnType<typeof read>): Promise<GradedFile> {
+  if (typeof handIn === 'string') return { file, error: handIn };
+  if (isCsvOfShifts && !('shift' in handIn)) return { file, error: 'With --csv, grade lessons and shifts separately.' };
+  return pool.run({ file, handIn, required, published });
 }
+
+const report = { shifts: [] as ShiftMarks[], lessons: [] as LessonMarks[], unreadable: [] as Unreadable[] };
+const begun = handIns.map(({ file, handIn }) => ({ file, grading: grade(file, handIn) }));
+for (const [done, { file, grading }] of begun.entries()) {
+  progress.show(`Grading ${basename(file)}`, { done, total: begun.length });
+  const graded = await grading;
+  if ('shift' in graded) report.shifts.push(graded);
+  else if ('lesson' in graded) report.lessons.push(graded);
+  else report.unreadable.push(graded);
+}
+pool.close();
 progress.clear();
 
 process.stdout.write((values.json ? jsonReport : values.csv ? csvReport : textReport)(report));

@@ -1,6 +1,6 @@
 // @module-tag slow
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -38,6 +38,16 @@ describe('swarmbox grade', () => {
     expect(stdout).toContain('cut.txt: Incident 2: This part of the file is damaged');
     expect(stdout).toContain('cut.txt: Same work as Ada (ada.txt)');
     expect(status).toBe(1);
+  });
+
+  it('gives many files, which threads share, the same marks in the same order', () => {
+    const names = ['a', 'b', 'c', 'd', 'e', 'f'].map((name) => `${name}.txt`);
+    for (const [i, name] of names.entries())
+      copyFileSync(join(folder, i === 0 ? 'ada.txt' : 'idle.txt'), join(folder, name));
+    const filesIn = (...args: string[]): object[] =>
+      (JSON.parse(grade('--json', ...args).stdout) as { files: object[] }).files;
+    const [ada, idle] = filesIn('a.txt', 'b.txt');
+    expect(filesIn(...names)).toEqual([ada, ...names.slice(1).map((file) => ({ ...idle, name: file, file }))]);
   });
 
   it('exits with 0 for an intact file without marks, and prints CSV', () => {
