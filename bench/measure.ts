@@ -1,3 +1,5 @@
+import { spawnSync } from 'node:child_process';
+import { resolve } from 'node:path';
 import { PerformanceObserver } from 'node:perf_hooks';
 import { setImmediate } from 'node:timers/promises';
 
@@ -57,4 +59,27 @@ export function median(values: readonly number[]): number {
   return sorted.length % 2 === 1
     ? (sorted[middle] as number)
     : ((sorted[middle - 1] as number) + (sorted[middle] as number)) / 2;
+}
+
+const reportCpu = `data:text/javascript,${encodeURIComponent(`
+  import { isMainThread } from 'node:worker_threads';
+  if (isMainThread) process.on('exit', () => console.error('cpu', JSON.stringify(process.cpuUsage())));`)}`;
+
+/**
+ * Runs the `swarmbox` command of a checkout, and returns the CPU time of all its threads in milliseconds.
+ *
+ * @param statuses the exit statuses that count as success
+ */
+export function busyInCommand(args: readonly string[], { checkout = '.', cwd = '.', statuses = [0] } = {}): number {
+  const command = ['--import', reportCpu, resolve(checkout, 'src/bin/swarmbox.ts'), ...args];
+  const { stdout, stderr, status } = spawnSync(process.execPath, command, {
+    cwd,
+    encoding: 'utf8',
+    maxBuffer: 2 ** 26,
+  });
+  const usage = /^cpu (.*)$/m.exec(stderr)?.[1];
+  if (usage === undefined || !statuses.includes(status ?? -1))
+    throw new Error(`swarmbox ${args[0]} failed:\n${stdout.slice(-2000)}${stderr}`);
+  const { user, system } = JSON.parse(usage) as NodeJS.CpuUsage;
+  return (user + system) / 1000;
 }

@@ -2,16 +2,12 @@
  * `node bench/rehearsal.ts [--against FOLDER]`: the CPU time of `swarmbox rehearse` for 15 services, and for ten times as
  * many. FOLDER is another checkout with its packages installed. Each run is a process of its own, with all its threads.
  */
-import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
+import { busyInCommand } from './measure.ts';
 import { stackWith } from './rehearsal-stack.ts';
-
-const reportCpu = `data:text/javascript,${encodeURIComponent(`
-  import { isMainThread } from 'node:worker_threads';
-  if (isMainThread) process.on('exit', () => console.error('cpu', JSON.stringify(process.cpuUsage())));`)}`;
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmbox-bench-'));
 
@@ -19,12 +15,7 @@ const folder = mkdtempSync(join(tmpdir(), 'swarmbox-bench-'));
 function measure(checkout: string, services: number, hasTypo = false): number {
   const file = join(folder, 'shop.yml');
   writeFileSync(file, stackWith(services, hasTypo));
-  const command = ['--import', reportCpu, join(checkout, 'src/bin/swarmbox.ts'), 'rehearse', file];
-  const { stderr, status } = spawnSync(process.execPath, command, { encoding: 'utf8', maxBuffer: 2 ** 26 });
-  const usage = /^cpu (.*)$/m.exec(stderr)?.[1];
-  if (usage === undefined || (status !== 0 && status !== 1)) throw new Error(`The rehearsal failed:\n${stderr}`);
-  const { user, system } = JSON.parse(usage) as NodeJS.CpuUsage;
-  return (user + system) / 1e6;
+  return busyInCommand(['rehearse', file], { checkout, statuses: [0, 1] }) / 1000;
 }
 
 const { against } = parseArgs({ options: { against: { type: 'string' } } }).values;

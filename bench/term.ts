@@ -2,65 +2,27 @@
  * `node bench/term.ts`: how long the board and the gradebook take to open for 200 learners, compared with 20, after twelve
  * weeks with two lessons each. Needs `npm run build`.
  */
-import { randomBytes } from 'node:crypto';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chromium } from '@playwright/test';
 import { findBrowser } from '../scripts/browser/find-browser.ts';
 import { serveSite } from '../src/bin/shared/site-server.ts';
-import { course } from '../src/course/built-in.ts';
 import { lessonFinder } from '../src/features/classroom/cli/lesson-finder.ts';
-import { day } from '../src/features/classroom/model/term.ts';
-import { labBody } from '../src/features/classroom/model/work/entries.ts';
 import { Classes } from '../src/features/classroom/server/classes.ts';
 import { statement } from '../src/features/classroom/server/database.ts';
 import { createClassServer } from '../src/features/classroom/server/http.ts';
-import { assign } from '../src/features/classroom/server/marks/assignments.ts';
-import { storeWork } from '../src/features/classroom/server/people/work.ts';
 import { openSqlite } from '../src/features/classroom/server/sqlite.ts';
 import { Watchers } from '../src/features/classroom/server/watchers.ts';
-import { headerFor } from '../src/lessons/model/starts.ts';
 import { median } from './measure.ts';
+import { taughtClass } from './taught-class.ts';
 
 const [sizes, rounds] = [[20, 200], 9] as const;
-const lessons = course.lessons.slice(0, 24);
 const folder = mkdtempSync(join(tmpdir(), 'swarmbox-bench-'));
 const database = openSqlite(join(folder, 'class.db'));
 const classes = new Classes(database, Date.now, { findLesson: lessonFinder() });
 
-/** Solves every step. Opening a page replays none of these labs, so random text of their usual size stands in for them. */
-async function study(code: string): Promise<void> {
-  const { token } = await classes.join(code, { name: '', language: 'en' });
-  for (const [i, lesson] of lessons.entries()) {
-    const [header, solved] = [headerFor(lesson), lesson.steps.map(({ id }) => id)];
-    const command = 'docker service update --image nginx:1.27 --update-delay 10s web';
-    const standing = { lesson: lesson.id, step: solved.at(-1)!, solved, hints: 2, command };
-    const lines = { header, first: 0, count: 0, since: header.start, now: header.start, lines: '' };
-    await classes.save(token, { batch: i + 1, lab: i + 1, ...lines, standing, hand: false, agreed: false }, 0);
-    const entries = solved.map((step) => ({
-      name: `solved ${lesson.id}/${step}`,
-      version: 0,
-      body: labBody(1, randomBytes(2_000).toString('base64url')),
-    }));
-    await storeWork(database, token, entries, Date.now() - (84 - 3.5 * i + 6 * Math.random()) * day);
-  }
-}
-
-async function taught(size: number): Promise<{ code: string; key: string; size: number }> {
-  const { code, key } = await classes.create({ keepDays: 7 });
-  for (const [i, { id }] of lessons.entries())
-    await assign(database, code, { item: id, due: Date.now() - (85 - 3.5 * i) * day }, classes.findLesson);
-  await Promise.all(Array.from({ length: size }, () => study(code)));
-  return { code, key, size };
-}
-
-const rooms = await Promise.all(sizes.map(taught));
-await database.write([
-  statement(
-    `UPDATE submissions SET result = '{"verdict":"resolved","solved":["' || part || '"],"fingerprint":"' || substr(id, 1, 27) || '"}'`,
-  ),
-]);
+const rooms = await Promise.all(sizes.map(async (size) => ({ ...(await taughtClass(classes, size)), size })));
 const { handle } = createClassServer({
   classes,
   watchers: new Watchers(classes, database),
