@@ -1,5 +1,9 @@
 import { execFileSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { constants, tmpdir } from 'node:os';
+import { join } from 'node:path';
+
+export const endingSignals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
 /** The parent and the process group of a process. */
 interface ProcessInfo {
@@ -60,7 +64,7 @@ export function endWhenTold(clean: () => unknown = () => undefined): void {
       .then(clean)
       .finally(() => process.exit(0));
   };
-  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, end);
+  for (const signal of endingSignals) process.on(signal, end);
 
   const shell = shellBetween();
   const pid = process.ppid;
@@ -74,4 +78,14 @@ export function endWhenTold(clean: () => unknown = () => undefined): void {
     end();
   }, often);
   watch.unref();
+}
+
+/** Creates a folder that is removed when the program ends. From then on, long computations delay Ctrl-C. */
+export function temporaryFolder(prefix: string): string {
+  const folder = mkdtempSync(join(tmpdir(), prefix));
+  process.on('exit', () => rmSync(folder, { recursive: true, force: true }));
+  // A signal that nobody handles, as before `endWhenTold`, would end the program without that event.
+  for (const signal of endingSignals)
+    process.on(signal, () => process.listenerCount(signal) === 1 && process.exit(128 + constants.signals[signal]));
+  return folder;
 }

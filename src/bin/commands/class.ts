@@ -14,7 +14,9 @@ import type { Lesson } from '../../lessons/model/schema.ts';
 import { openBrowser } from './start.ts';
 import { serveSite } from '../shared/site-server.ts';
 import { endWhenTold } from '../../cli/shutdown.ts';
+import { uninterrupted } from '../../cli/uninterrupted.ts';
 import { fail, readOptions, wholeOf } from '../../cli/options.ts';
+import { ProgressLine } from '../../cli/progress-line.ts';
 import { packageVersion } from '../../cli/package-folder.ts';
 import { GradingThreads } from '../../features/classroom/cli/grading-thread.ts';
 import { lessonFinder } from '../../features/classroom/cli/lesson-finder.ts';
@@ -83,6 +85,8 @@ async function openCourse(path: string | undefined): Promise<{
     const challenges = Object.keys(ours.challenges);
     return { languages: ['en', 'ko'], lessons, challenges, title: 'Swarmbox', build: () => Promise.resolve(undefined) };
   }
+  const progress = new ProgressLine();
+  progress.show('Reading the course');
   const { buildForServing, readCourse } = await import('../shared/own-course.ts');
   const editions = await readCourse(path, { isForClass: true });
   const { languages, lessons, challenges, title, published, isBuiltIn } = editions.course;
@@ -92,12 +96,15 @@ async function openCourse(path: string | undefined): Promise<{
     challenges: challenges.map(({ id }) => id),
     title: title.en,
     ...(!isBuiltIn && { published }),
-    build: () => buildForServing(path, editions),
+    build: () => buildForServing(path, editions, progress),
   };
 }
 
-if (values.backup !== undefined) {
-  backUp(values.database, values.backup);
+const { backup } = values;
+if (backup !== undefined) {
+  new ProgressLine().show(`Backing up ${values.database}`);
+  // SQLite can't be stopped halfway, and a partial copy would leave learners' data behind.
+  await uninterrupted(() => backUp(values.database, backup));
   process.exit(0);
 }
 

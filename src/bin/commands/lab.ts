@@ -8,6 +8,7 @@ import { askAndTest } from '../../why/ask.ts';
 import { noSuchName } from '../../why/names.ts';
 import { asPlainText } from '../../why/plain-text.ts';
 import { fail, readOptions, secondsOf } from '../../cli/options.ts';
+import { ProgressLine } from '../../cli/progress-line.ts';
 import { engineOf } from '../shared/engine-option.ts';
 import { printDifferences, readTwin } from '../shared/read-twin.ts';
 
@@ -44,6 +45,8 @@ const { values, positionals } = readOptions(usage, {
 
 if (positionals.length + values.why.length === 0) fail(usage);
 const wait = secondsOf('wait', values.wait);
+const progress = new ProgressLine();
+progress.show('Starting the lab');
 const imported =
   values.swarm === undefined ? undefined : twinOf(readTwin(values.swarm), { keepValues: values['show-values'] });
 const header = imported
@@ -56,7 +59,9 @@ if (!names.includes(host)) fail(`Unknown host "${host}". Choose from: ${names.jo
 await startImportedSwarm(lab);
 printDifferences(lab);
 
-for (const line of positionals) {
+for (const [done, line] of positionals.entries()) {
+  const count = { done, total: positionals.length };
+  progress.show(`Running ${line.split('\n')[0]}`, count);
   const before = lab.now;
   const { stdout, stderr, exit } = await runCommand(lab, host, line, {
     ...(values.tty ? { terminal: { cols: 120, rows: 40 } } : {}),
@@ -64,18 +69,22 @@ for (const line of positionals) {
   const took = ((lab.now - before) / second).toFixed(2);
   console.log(`root@${host}:~# ${line}\n${stdout}${stderr}[exit ${exit}, ${took} s]`);
   if (exit !== 0) process.exitCode = exit === -1 ? 124 : exit;
+  if (wait > 0) progress.show(`Waiting for ${wait} virtual seconds`, count);
   await advanceTo(lab, lab.now + wait * second);
 }
 
 if (values.why.length > 0) {
+  progress.show('Letting the swarm settle');
   // A command that doesn't wait, such as `docker stack deploy`, returns before Swarm has decided anything.
   await advanceTo(lab, lab.now + Math.max(0, settlingSeconds - wait) * second);
   const explainer = new Explainer(lab);
   const unknown: string[] = [];
   for (const name of values.why) {
+    progress.show(`Explaining ${name}`);
     const explanation = await askAndTest(explainer, { about: 'name', name });
     if (explanation) console.log(`\n${asPlainText(explanation, lab.header.start)}`);
     else unknown.push(noSuchName(name, lab.view()));
   }
   if (unknown.length > 0) fail(unknown.join('\n'));
 }
+progress.clear();

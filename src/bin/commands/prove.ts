@@ -46,11 +46,14 @@ const inputs = (chosen.length > 0 ? chosen : paths).map((path) => {
   return { pages, exercises: hasJson ? exerciseFiles(path).filter((file) => readText(file).includes('"steps"')) : [] };
 });
 
+const progress = new ProgressLine();
 for (const target of inputs.flatMap((each) => each.target ?? []))
-  if (!(await proveCourse(target, new ProgressLine()))) process.exitCode = 1;
+  if (!(await proveCourse(target, progress))) process.exitCode = 1;
 const allPages = inputs.flatMap((each) => each.pages ?? []);
-if (allPages.length > 0 && !(await provePages(allPages, values))) process.exitCode = 1;
-for (const file of inputs.flatMap(({ exercises }) => exercises)) {
+if (allPages.length > 0 && !(await provePages(allPages, values, progress))) process.exitCode = 1;
+const files = inputs.flatMap(({ exercises }) => exercises);
+for (const [done, file] of files.entries()) {
+  progress.show(`Proving ${file}`, { done, total: files.length });
   if (await proveExercise(file, readText(file))) process.stdout.write(`${file}: starts unsolved and can be solved\n`);
   else process.exitCode = 1;
 }

@@ -4,6 +4,7 @@ import { internalsOf } from '../../library/lab.ts';
 import { serveLab } from '../../library/serve/index.ts';
 import { endWhenTold } from '../../cli/shutdown.ts';
 import { cannotListen, fail, readOptions, wholeOf } from '../../cli/options.ts';
+import { ProgressLine } from '../../cli/progress-line.ts';
 import { readJson } from '../../cli/read-text.ts';
 import { engineOf } from '../shared/engine-option.ts';
 import { printDifferences, readTwin } from '../shared/read-twin.ts';
@@ -62,8 +63,11 @@ const hosts =
   values.swarm === undefined
     ? { nodes, managers, swarm: !values['no-swarm'] }
     : { twin: readTwin(values.swarm), showValues: values['show-values'] };
+const progress = new ProgressLine();
+progress.show('Starting the lab');
 const lab = createLab({ ...hosts, engine: engineOf(values.engine), seed, start: 'now', ...own });
 await lab.advance(0); // An imported swarm starts first.
+progress.clear();
 printDifferences(internalsOf(lab).lab());
 const served = await serveLab(
   internalsOf(lab),

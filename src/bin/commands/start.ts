@@ -2,6 +2,7 @@ import { spawn } from 'node:child_process';
 import { serveSite } from '../shared/site-server.ts';
 import { endWhenTold } from '../../cli/shutdown.ts';
 import { readOptions, wholeOf } from '../../cli/options.ts';
+import { ProgressLine } from '../../cli/progress-line.ts';
 
 export const usage = `usage: swarmbox [--port P] [--host H] [--open] [--course C]
   Serves the course.
@@ -32,8 +33,10 @@ export function browserAddress(host: string, port: number): string {
 }
 
 async function buildCourse(folder: string): Promise<string> {
+  const progress = new ProgressLine();
+  progress.show('Reading the course');
   const { buildForServing, readCourse } = await import('../shared/own-course.ts');
-  return buildForServing(folder, await readCourse(folder));
+  return buildForServing(folder, await readCourse(folder), progress);
 }
 
 /** Serves the course until the process ends, with the options of the command line. */

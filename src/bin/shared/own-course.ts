@@ -1,5 +1,4 @@
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { CourseError } from '../../course/index.ts';
 import { isLabFile } from '../../course/files/lab-file-folder.ts';
@@ -11,6 +10,8 @@ import { SiteBuilder } from '../../publish/site-builder.ts';
 import { isToolkitBuilt, loadToolkit, siteFolder, type Toolkit } from '../../publish/toolkit.ts';
 import { makeSite, writeSite } from '../../publish/write-site.ts';
 import { fail } from '../../cli/options.ts';
+import type { ProgressLine } from '../../cli/progress-line.ts';
+import { temporaryFolder } from '../../cli/shutdown.ts';
 
 /* What the commands for an author's course share. Each function ends the program with a message if it can't go on. */
 
@@ -59,11 +60,13 @@ export const siteOf = (folder: string, editions: Editions, toolkit: Toolkit, add
   new SiteBuilder({ ...editions, recordings: new Recorder(folder).of(editions.course), address }, toolkit);
 
 /** Builds a course's site for a server, in a folder that is removed when the program ends. Returns that folder. */
-export async function buildForServing(folder: string, editions: Editions): Promise<string> {
+export async function buildForServing(folder: string, editions: Editions, progress: ProgressLine): Promise<string> {
   const toolkit = await requireToolkit();
-  const out = mkdtempSync(join(tmpdir(), 'swarmbox-site-'));
-  process.on('exit', () => rmSync(out, { recursive: true, force: true }));
   process.stderr.write(`Building ${editions.course.title.en} …\n`);
-  await writeSite(await unlessMistaken(makeSite(siteOf(folder, editions, toolkit))), out, toolkit);
+  const site = siteOf(folder, editions, toolkit);
+  const made = await unlessMistaken(makeSite(site, (count) => progress.show("Making the site's files", count)));
+  const out = temporaryFolder('swarmbox-site-');
+  await writeSite(made, out, toolkit);
+  progress.clear();
   return out;
 }

@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
+import type { ProgressLine } from '../../cli/progress-line.ts';
 import { isTextFile, readLabName } from '../../course/files/names.ts';
 import type { JsonProof } from '../../course/prove/prove-json.ts';
 import { embedFiles } from '../../publish/embeds/embed-files.ts';
@@ -65,6 +66,7 @@ function findNear(page: string, src: string, base: string | undefined): ReturnTy
 export async function provePages(
   pages: readonly Pages[],
   options: { course?: string | undefined; labs: string; base?: string | undefined },
+  progress: ProgressLine,
 ): Promise<boolean> {
   const lessons = ownLessons(options);
   const labs = pages.flatMap((each) => each.labs);
@@ -75,7 +77,9 @@ export async function provePages(
     ...pages.flatMap((each) => each.labFiles),
     ...found.files.filter((file) => named.includes(idOf(file))),
   ];
-  const own = await lessons.read([...new Set(labFiles.map((file) => relative('', file)))]);
+  const own = await lessons.read([...new Set(labFiles.map((file) => relative('', file)))], (root, count) =>
+    progress.show(`Proving ${root}`, count),
+  );
   let allPassed = printFindings({ ...own, warnings: [...found.warnings, ...own.warnings] }, process.stdout);
   if (allPassed && own.labs.length > 0) process.stdout.write(`Proved your labs: ${own.labs.join(', ')}\n`);
   const site = {
@@ -84,10 +88,12 @@ export async function provePages(
     unusedLabs: found.files.map(idOf),
     cache: cacheIn<JsonProof>(cacheFolder(), 'exercises'),
   };
-  for (const lab of labs) {
+  for (const [done, lab] of labs.entries()) {
+    progress.show(`Checking ${lab.file}`, { done, total: labs.length });
     const findings = await checkLab(lab, { ...site, find: (src) => findNear(lab.file, src, options.base) });
     allPassed = printFindings(findings, process.stdout) && allPassed;
   }
+  progress.clear();
   if (allPassed && labs.length > 0)
     process.stdout.write(`No mistakes in ${labs.length} <swarm-lab> ${labs.length === 1 ? 'element' : 'elements'}\n`);
   return allPassed;
