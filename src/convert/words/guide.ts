@@ -12,8 +12,8 @@ export const guideWords = {
     'Run these commands in Bash, in this folder, on the server that runs the Compose app. The app is down from “Move the data” until “Deploy” is done.',
   ),
   whereRemote: text(
-    '프로젝트를 새 서버의 같은 경로에 복사하고, 모든 명령을 그 서버의 이 폴더에서 Bash로 실행하세요. 앱은 “데이터 옮기기”에서 멈추고 “배포”에서 다시 떠요.',
-    'Copy the project to the same path on the new server, and run these commands there, in Bash and in this folder. The app is down from “Move the data” until “Deploy” is done.',
+    '앱의 데이터는 빼고 프로젝트만 새 서버의 같은 경로에 복사한 뒤, 모든 명령을 그 서버의 이 폴더에서 Bash로 실행하세요. 앱은 “데이터 옮기기”에서 멈추고 “배포”에서 다시 떠요.',
+    "Copy the project, without the app's data, to the same path on the new server, and run these commands there, in Bash and in this folder. The app is down from “Move the data” until “Deploy” is done.",
   ),
   notInGit: text(
     '비밀번호가 든 파일은 Git에 올라가지 않으니, 이 폴더를 서버로 옮길 때는 `scp -r`처럼 직접 복사하세요.',
