@@ -151,7 +151,7 @@ const rows: Readonly<Record<string, Row>> = {
   'rehearse-changes': [15, 'services', command('rehearse --changes *', stackFile, [0, 1])],
   test: [20, 'blocks', command('test *', (n) => ({ 'page.md': inputs.docsPage(n) }))],
   replay: [20, 'commands', command('replay *', (n) => ({ 'recording.json': inputs.recording(n) }))],
-  grade: [3, 'hand-ins', command('grade *', handIns)],
+  grade: [2, 'hand-ins', command('grade *', handIns)],
   'prove-markdown': [3, 'steps', command('prove *', (n) => ({ 'one.lab.md': inputs.markdownLab(n) }))],
   'prove-json': [3, 'steps', command('prove *', (n) => ({ 'one.json': inputs.exercise(n) }))],
   'prove-pages': [3, 'pages', command('prove .', (n) => ({ ...exercises(n), ...pages(n) }))],
