@@ -22,7 +22,7 @@ export default {
         'scripts/build/recording-worker.ts', // started by recording-thread.ts
         'scripts/{size/main,stacks/main,test/coverage}.ts',
         'scripts/generate/{daily-schedule,image-table,emulated-doc,schemas,screenshots,power-cut-animation,real-options}.ts',
-        'bench/{index,answers,page,map,class,emulator,offline,build,preview,rehearsal,open,visitors,reload,docs-test,tenfold,term,why,diagrams,update,replay,first-result,scripts,thinking,verdict}.ts',
+        'bench/{index,answers,page,map,class,emulator,offline,build,preview,rehearsal,open,visitors,reload,docs-test,tenfold,tenfold-pages,term,why,diagrams,update,replay,first-result,scripts,thinking,verdict}.ts',
         'tests/fuzz/swarm/planted.ts',
         'tests/fuzz/huge/{run,child}.ts',
         'tests/{fuzz,browsers,mutation,tour,conformance/differential,integration/{on-call,why}}/run.ts',
