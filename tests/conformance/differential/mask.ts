@@ -31,6 +31,9 @@ const ids = /\b(?:[0-9a-z]{25}|[0-9a-f]{64}|[0-9a-z]{12})\b/g;
 /** Addresses of services and tasks on overlay networks. */
 const addresses = /\b10\.\d+\.\d+\.\d+(?=\/24\b)/g;
 
+/** They're given in turn from 4096 and never reused, so each client's new network gets another. */
+const vxlanIds = /(?<=vxlanid_list": ?")\d+/g;
+
 /**
  * Masks everything in an answer that may differ between two runs. In tables with masked text, the width of the gaps between
  * columns is ignored too.
@@ -39,12 +42,14 @@ export function masker(lab: Lab, home: string): (answer: Answer) => Answer {
   const before = JSON.stringify(lab.view());
   const known = new Set((before.match(/\b[0-9a-z]{25}\b/g) ?? []).flatMap((id) => [id, id.slice(0, 12)]));
   const taken = new Set(before.match(addresses));
+  const firstFreeVxlanId = 4096 + Object.keys(lab.view().swarm!.networks).length;
   const masked = (text: string): string => {
     let result = text.replaceAll(home, '/root');
     for (const [pattern, word] of masks) result = result.replace(pattern, word);
     result = result
       .replace(ids, (id) => (/\d/.test(id) && !known.has(id) ? '<id>' : id))
-      .replace(addresses, (address) => (taken.has(address) ? address : '<address>'));
+      .replace(addresses, (address) => (taken.has(address) ? address : '<address>'))
+      .replace(vxlanIds, (id) => (Number(id) < firstFreeVxlanId ? id : '<vxlan>'));
     const word = /<(?:span|id|time|endpoint)>/;
     const header = word.test(result) ? /^[A-Z][A-Z ]+ {2}/ : word;
     return result
