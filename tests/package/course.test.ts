@@ -203,7 +203,12 @@ it('teaches it to a class', { tags: 'full' }, async () => {
   await startClass(board);
   await see(board.locator('.code')).toHaveText(/\d\d$/);
 
-  const learner = await open(`${new URL(board.url()).origin}/join#${await board.locator('.code').textContent()}`);
+  // Joining in the teacher's browser would sign the teacher out.
+  const { executablePath, args } = await findShell();
+  await using ownBrowser = await chromium.launch({ executablePath, args: [...args] });
+  const learner = await ownBrowser.newPage();
+  learner.on('pageerror', (error) => errors.push(String(error.stack)));
+  await learner.goto(`${new URL(board.url()).origin}/join#${await board.locator('.code').textContent()}`);
   await learner.getByRole('textbox', { name: w.name }).fill('Mina');
   await joinAndContinue(learner);
   await solveFirstStep(learner);
