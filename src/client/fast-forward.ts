@@ -16,7 +16,7 @@ const isSleeping = ({ terminals }: View): boolean =>
     [running, ...backgroundJobs].some((command) => command.startsWith('sleep ')),
   );
 
-/** Runs time fast until the cluster has finished its work, and any `sleep` in a terminal is over. */
+/** Runs time fast until the cluster has finished its work, and any `sleep` is over. */
 export class FastForward {
   /** The cluster has been busy for a while, so the learner can only wait. */
   readonly isWorthIt = signal(false);
@@ -46,8 +46,9 @@ export class FastForward {
       const [{ now }, { swarm }, isBusy] = [view.clock, view, unsettled(view) || isSleeping(view)];
       const since = last && last.isBusy === isBusy && (isBusy || last.swarm === swarm) ? last.since : now;
       last = { since, isBusy, swarm };
+      // Containers often sleep, so a countdown alone is no reason to offer this.
       this.isWorthIt.value = isBusy && now - since >= longWait;
-      const hasSettled = !isBusy && now - Math.max(since, this.#began) >= quietTime;
+      const hasSettled = !isBusy && !run.isCountingDown && now - Math.max(since, this.#began) >= quietTime;
       if (!time.isFastForwarding || (!hasSettled && now - this.#began < limit)) return;
       time.setFastForwarding(false);
       this.#onEnd(hasSettled);

@@ -428,9 +428,18 @@ export type FromLab =
   | { type: 'script'; script: Script }
   /**
    * The virtual time and its rate, and the number of events so far. Sent at most once a frame. With `download`, time stands
-   * still and inputs wait, whatever the rate. A lab that `isResting` has the rate 0 until its next input.
+   * still and inputs wait, whatever the rate. A lab that `isResting` has the rate 0 until its next input. One
+   * that `isCountingDown` has a program that is waiting for a time, which the view doesn't show.
    */
-  | { type: 'clock'; now: Micros; rate: number; events: number; download?: DownloadDelay; isResting?: true }
+  | {
+      type: 'clock';
+      now: Micros;
+      rate: number;
+      events: number;
+      download?: DownloadDelay;
+      isResting?: true;
+      isCountingDown?: true;
+    }
   /** `missing`: the worker could not be fetched. Otherwise the emulator stopped with an error. */
   | { type: 'failed'; message: string; missing?: true; run?: number };
 

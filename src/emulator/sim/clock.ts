@@ -37,6 +37,8 @@ export class Clock {
     onResume?: (value: object | undefined) => void;
   };
   readonly budget: Budget;
+  /** When the latest countdown ran out. */
+  lastCountdown: Micros = -Infinity;
   #now: Micros;
   #seq = 0;
   /** The ends of the queue of `soon` work. */
@@ -132,6 +134,7 @@ export class Clock {
     }
     const timer = pop(this.#timers) as Timer;
     this.#now = timer.at;
+    if (timer.isCountdown) this.lastCountdown = timer.at;
     timer.run?.();
     return true;
   }

@@ -1,4 +1,4 @@
-import { hour, minute, second, type Micros } from '../../emulator/sim/index.ts';
+import { hour, minute, second, type Clock, type Micros } from '../../emulator/sim/index.ts';
 import type { Lab } from '../lab.ts';
 import type { FromLab } from '../port.ts';
 import { mayChangeResults } from '../script/effective-input.ts';
@@ -57,19 +57,29 @@ export class Quiet {
     this.#busyUntil = Math.max(this.#busyUntil, this.#lab.now + span);
   }
 
+  /** Whether something is waiting for a time within the horizon, such as a script that is in or between its sleeps. */
+  get isCountingDown(): boolean {
+    const { now, lastCountdown } = this.#lab.cluster.clock;
+    const hasJustEnded = now < Math.min(lastCountdown + reaction, this.#changedAt + horizon);
+    return hasJustEnded || this.#timers().some(({ isCountdown }) => isCountdown);
+  }
+
   /** Call this at least once a virtual second, between two instants, when all changes have been published. */
   isQuiet(): boolean {
-    const { cluster, commands, terminals, hasLinesToReplay, now } = this.#lab;
+    const { commands, terminals, hasLinesToReplay, now } = this.#lab;
     if (hasLinesToReplay) return false;
     if (now >= this.#inputAt + absence) return true;
-    const timers = cluster.clock.timersDueBy(this.#changedAt + horizon);
-    if (timers.some(({ setAt }) => setAt <= this.#changedAt + aftermath)) this.stir(reaction);
+    if (this.#timers().some(({ setAt }) => setAt <= this.#changedAt + aftermath)) this.stir(reaction);
     const isBusy =
-      timers.some(({ isCountdown }) => isCountdown) ||
+      this.isCountingDown ||
       commands.isAnyRunning ||
       terminals.hasJobs ||
       Object.values(terminals.view()).some(({ ignoresInput }) => ignoresInput);
     return !isBusy && now >= this.#busyUntil;
+  }
+
+  #timers(): ReturnType<Clock['timersDueBy']> {
+    return this.#lab.cluster.clock.timersDueBy(this.#changedAt + horizon);
   }
 }
 

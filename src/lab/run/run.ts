@@ -79,6 +79,12 @@ export class Run {
     for (const message of told) send(message);
     const { now, rate, download, isResting } = this.pace;
     const { steps: events } = this.lab.cluster.clock;
-    send({ type: 'clock', now, rate, events, ...(download && { download }), ...(isResting && { isResting }) });
+    const { isCountingDown } = this.#quiet;
+    const notes = {
+      ...(download && { download }),
+      ...(isResting && { isResting }),
+      ...(isCountingDown && { isCountingDown }),
+    };
+    send({ type: 'clock', now, rate, events, ...notes });
   }
 }

@@ -10,7 +10,9 @@ const host = 'swarm-manager';
 /** Lets time pass until the lab is quiet, for at most 20 minutes. */
 async function secondsUntilQuiet(lab: Lab, quiet: Quiet): Promise<number> {
   const began = lab.now;
-  while (!quiet.isQuiet() && lab.now < began + 20 * minute) await advanceTo(lab, lab.now + second);
+  // A page asks after every event too, as between two of a loop's sleeps.
+  while (!quiet.isQuiet() && lab.now < began + 20 * minute)
+    await advanceTo(lab, Math.min(lab.cluster.clock.next() ?? Infinity, lab.now + second));
   return (lab.now - began) / second;
 }
 

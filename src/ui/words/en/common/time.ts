@@ -5,7 +5,7 @@ export const time = {
   resume: 'Resume',
   resting: 'Clock resting',
   keepRunning: 'Keep running',
-  aboutResting: 'Nothing is changing, so the clock waits until you do something. Press to keep it running.',
+  aboutResting: 'Nothing new is happening, so the clock waits until you do something. Press to keep it running.',
   step: 'Step one event',
   speed: 'Speed',
   labMenu: 'Lab options',

@@ -7,7 +7,7 @@ export const time: typeof en.time = {
   resume: '계속',
   resting: '시계 쉬는 중',
   keepRunning: '계속 돌리기',
-  aboutResting: '바뀌는 것이 없어서 다음 입력까지 시계가 쉬고 있어요. 누르면 시간이 계속 흘러요.',
+  aboutResting: '새로 일어나는 일이 없어서 다음 입력까지 시계가 쉬고 있어요. 누르면 시간이 계속 흘러요.',
   step: '이벤트 하나 진행',
   speed: '배속',
   labMenu: '실습 메뉴',
