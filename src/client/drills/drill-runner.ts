@@ -57,13 +57,23 @@ export class DrillRunner {
       if (test.waiting.delete(onDone)) onDone(outcome);
       // The callback has asked for the next drill, if there is one.
       if (test !== this.#test || test.waiting.size > 0) return;
-      if (outcome?.drill) this.stored = testIn(this.stored, test.id);
+      if (outcome?.drill) {
+        this.stored = { ...testIn(this.stored, test.id)!, isComplete: true };
+        void this.#lab.save();
+      }
       this.#end();
     });
   }
 
+  /** Whether the latest test has been completed before, so that its results only have to be read. */
+  get isRestoring(): boolean {
+    const { run } = this.#lab;
+    return run !== undefined && testIn(this.stored, this.#test?.id ?? idOf(upToTest(run)))?.isComplete === true;
+  }
+
   /** Ends the latest test. The one before it counts again, unless its drills would have to be carried out anew. */
   stop(): void {
+    if (this.isRestoring) return;
     const { header, lines } = this.#lab.run!;
     const earlier = upToTest({ header, lines: lines.slice(0, latestRequest(lines)) });
     this.#lab.send(testIn(this.stored, idOf(earlier)) ? withdrawTest : stopTest);

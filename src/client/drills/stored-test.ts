@@ -8,13 +8,14 @@ export interface StoredTest {
   readonly id: string;
   /** By a hash of their drills. Each has a whole view, and is stored with every save, so they're compressed. */
   readonly results: Readonly<Record<string, string>>;
+  readonly isComplete?: boolean | undefined;
   /** The test before it, until this one is complete. Its results come back if this one is stopped. */
   readonly previous?: StoredTest | undefined;
 }
 
 /** The latest or the previous test, by itself. */
 export function testIn(stored: StoredTest | undefined, id: string): StoredTest | undefined {
-  return stored?.id === id ? { id, results: stored.results } : stored && testIn(stored.previous, id);
+  return stored?.id === id ? { ...stored, previous: undefined } : stored && testIn(stored.previous, id);
 }
 
 export function withResult(stored: StoredTest | undefined, id: string, key: string, result: string): StoredTest {

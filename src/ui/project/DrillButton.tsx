@@ -1,6 +1,5 @@
 import type { JSX } from 'preact';
 import type { LessonRunner } from '../../client/lesson-runner.ts';
-import { drillOf } from '../../lessons/model/drills.ts';
 import { Icon } from '../controls/icons.tsx';
 import { useLab } from '../lab/context.tsx';
 import { isAwaited } from './requirements.ts';
@@ -9,15 +8,15 @@ import { isAwaited } from './requirements.ts';
 export const isTesting = (runner: LessonRunner | undefined, step: string): boolean =>
   runner?.resultsOf(step)?.verdicts.some(isAwaited) ?? false;
 
-/** Starts a step's drills. While they run, it counts those that are done, and stops the rest. */
+/** Starts a step's drills. While they run, it counts the checks that are done, and stops the rest. */
 export function DrillButton({ step, onStop }: { step: string; onStop?: () => void }): JSX.Element {
   const { lab, lesson: runner, t } = useLab();
   const results = runner?.resultsOf(step);
-  const checks = runner?.lesson.steps[runner.indexOf(step)]?.checks ?? [];
-  const drills = results?.verdicts.filter((_, i) => drillOf(checks[i]!)) ?? [];
-  const done = drills.filter(({ result }) => result?.drill).length;
+  const verdicts = results?.verdicts ?? [];
+  const done = verdicts.filter((verdict) => !isAwaited(verdict)).length;
   const isRunning = isTesting(runner, step);
-  const isOff = results === undefined || lab.isReadOnly;
+  const isRestoring = isRunning && runner!.drills.isRestoring;
+  const isOff = results === undefined || lab.isReadOnly || isRestoring;
   const press = ({ detail: clicks }: MouseEvent): void => {
     // The second half of a double click would undo the first.
     if (isOff || clicks > 1) return;
@@ -32,12 +31,12 @@ export function DrillButton({ step, onStop }: { step: string; onStop?: () => voi
       aria-disabled={isOff}
       onClick={press}
     >
-      <Icon name={isRunning ? 'stop' : 'play'} size={14} />
-      {isRunning ? t.drill.stop : t.drill.run}
-      {isRunning && drills.length > 1 && (
+      {!isRestoring && <Icon name={isRunning ? 'stop' : 'play'} size={14} />}
+      {isRestoring ? t.drill.restoring : isRunning ? t.drill.stop : t.drill.run}
+      {isRunning && !isRestoring && verdicts.length > 1 && (
         <span class="num mute">
           <span class="vh">{t.drill.running} </span>
-          {done}/{drills.length}
+          {done}/{verdicts.length}
         </span>
       )}
     </button>

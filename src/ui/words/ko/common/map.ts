@@ -142,6 +142,7 @@ export const map: typeof en.map = {
     run: '테스트 실행',
     running: '테스트 중…',
     stop: '테스트 중단',
+    restoring: '결과 불러오는 중…',
     unsaved: '고친 내용을 저장한 뒤 테스트하세요',
     savedSince: '테스트 뒤에 파일이 바뀌었으니 다시 테스트하세요',
     clusterChanged: '테스트 뒤에 클러스터가 바뀌었으니 다시 테스트하세요',
