@@ -164,7 +164,7 @@ test('a pass shows the best result beside ours, and a failure is remembered afte
     'docker service create -q --name shop --replicas 3 -p 80:80 -e DB_HOST=192.168.99.107 demo/shop:1.0',
   );
   await runTest(page);
-  await expect(server).toContainText(/Your best passing run: \d+ customers noticed\. Ours is 0\./, labTime);
+  await expect(server).toContainText(/Your best passing run: \d+ customers noticed\. The best we know is 0\./, labTime);
   await expect(dockOf(page)).toContainText('Project passed');
 
   await terminal.enter();

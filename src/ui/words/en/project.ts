@@ -20,7 +20,7 @@ export const project = {
     noticed: '{n} {n|customer|customers} noticed',
     lost: '{n} {n|order|orders} lost',
     own: 'Your best passing run: {result}.',
-    ours: 'Ours is {n}. Can you get there?',
+    ours: 'The best we know is {n}. Can you get there?',
     matched: 'That matches ours.',
     beaten: 'That beats our {n}.',
   },

@@ -21,7 +21,7 @@ export const project: typeof en.project = {
     noticed: '오류를 겪은 고객 {n}명',
     lost: '사라진 주문 {n}건',
     own: '통과한 테스트 중 내 최고 기록: {result}.',
-    ours: '저희 기록은 {n|이에요/예요}. 도전해 보세요.',
+    ours: '저희가 아는 최고 기록은 {n|이에요/예요}. 도전해 보세요.',
     matched: '저희 기록과 같아요.',
     beaten: '저희 기록({n})을 넘었어요.',
   },
