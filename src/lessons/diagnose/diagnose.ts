@@ -142,7 +142,8 @@ const rules: readonly Rule[] = [
   },
   {
     rule: 'memory-in-bytes',
-    output: /invalid memory value (?<have>\d+): /,
+    // A longer number comes from a unit, as in `1M`, and Docker's message has the minimum.
+    output: /invalid memory value (?<have>\d{1,5}): /,
     message: text(
       '단위가 없으면 바이트로 읽어요. `{have}M`처럼 쓰세요.',
       'Without a unit, Docker reads this as bytes. Did you mean `{have}M`?',

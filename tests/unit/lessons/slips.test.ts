@@ -62,6 +62,7 @@ const slips: readonly (readonly [line: string, rule: string | undefined, part?: 
   ['docker service create --replicas two nginx', 'not-a-number', '`two`'],
   ['docker service scale web=four', 'not-a-number', '`four`'],
   ['docker service create --limit-memory 64 nginx', 'memory-in-bytes', '`64M`'],
+  ['docker service create --limit-memory 1M nginx', undefined],
   ['docker service create -d --name any -p 80 nginx', 'random-port', '`-p 8080:80`'],
   ['docker run nginx: 1.10', 'blank-in-image', 'nginx:'],
   ['docker service create --replicas 4 --name myweb3 nginx: 1.10', 'blank-in-image', 'nginx:'],
