@@ -8,7 +8,11 @@ export function textScreen(): Screen {
   let markedRow = 0;
   const rows = (): string[] => stripVTControlCharacters(output).replaceAll('\r', '').split('\n');
   const screen: Partial<Screen> = {
-    write: (data) => void (output += data),
+    write: (data) => {
+      const erased = data.lastIndexOf('\x1b[2J');
+      if (erased >= 0) [output, markedRow] = ['', 0];
+      output += data.slice(Math.max(erased, 0));
+    },
     clear: () => void ([output, markedRow] = ['', 0]),
     size: () => defaultTerminalSize,
     setColumns: () => undefined,

@@ -15,10 +15,10 @@ const lesson: Lesson = {
   steps: [{ id: 'wait', title: text, goal: text, hint: text, solution: [], checks: [] }],
 };
 
-test('fast-forward waits for a sleep in the background', async () => {
+test.each(['sleep 30 &', 'docker run -d alpine sleep 30'])('fast-forward waits for %s', async (command) => {
   const page = new Page(lesson);
   await page.reaches('wait');
-  await page.types('sleep 30 &', '[1]');
+  await page.types(`echo "[$((1))]"; ${command}`, '[1]');
   const began = page.lab.run!.now;
   const hasSettled = await new Promise((resolve) => new FastForward(page.lab, resolve).toggle());
   expect(hasSettled).toBe(true);
@@ -47,6 +47,16 @@ test("a job's output is in the transcript when it comes, and is no part of what 
 
   const replayed = entriesOf(await page.reload());
   await eventually(() => expect(replayed().at(-1)).toEqual(['hostname', page.host]));
+});
+
+test('a command that clears the screen is in the transcript, with what it printed after that', async () => {
+  const page = new Page(lesson);
+  const transcript = new Transcript(page.lab, page.terminals);
+  await page.reaches('wait');
+  await page.types('clear; echo $((6 * 7))', '42');
+  await eventually(() =>
+    expect(transcript.entries).toMatchObject([{ command: 'clear; echo $((6 * 7))', output: '42' }]),
+  );
 });
 
 test('pasted lines are not taken for the output of a job', () => {

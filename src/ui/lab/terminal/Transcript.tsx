@@ -10,6 +10,8 @@ export function Transcript({ t }: { t: Messages }): JSX.Element {
   const shown = layout.showTranscript.value;
   // While it's hidden, it only serves to read out what is new.
   const entries = transcript.entries.filter(({ isReplayed }) => shown || !isReplayed);
+  const continuesJobOutput = (i: number): boolean =>
+    entries[i - 1]?.host === entries[i]!.host && entries[i - 1]!.command === undefined;
   const log = useRef<HTMLDivElement>(null);
   const latest = entries.at(-1)?.id;
   useEffect(() => {
@@ -28,13 +30,13 @@ export function Transcript({ t }: { t: Messages }): JSX.Element {
       tabIndex={shown ? 0 : -1}
     >
       {shown && entries.length === 0 && <p class="faint">{t.transcriptEmpty}</p>}
-      {entries.map((entry) => (
+      {entries.map((entry, i) => (
         <article key={entry.id} data-command={entry.id}>
-          <h3>
-            {entry.command === undefined
-              ? fill(t.jobOutput, { host: entry.host })
-              : `${entry.ranOn ?? entry.host} $ ${entry.command}`}
-          </h3>
+          {entry.command === undefined ? (
+            !continuesJobOutput(i) && <h3>{fill(t.jobOutput, { host: entry.host })}</h3>
+          ) : (
+            <h3>{`${entry.ranOn ?? entry.host} $ ${entry.command}`}</h3>
+          )}
           {entry.output !== '' && <OutputText output={entry.output} />}
         </article>
       ))}

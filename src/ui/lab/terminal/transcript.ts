@@ -58,6 +58,8 @@ interface Reading {
   /** The latest command. Once it's done, its shell is back at a prompt, even if `ssh` keeps the terminal busy. */
   latest?: { readonly id: number; isDone: boolean };
   unread: EnteredCommand[];
+  /** Whether the latest command has erased the screen, and with it its own line. */
+  hasErased?: boolean;
   readonly jobs: JobOutput;
   retry?: ReturnType<typeof setTimeout> | undefined;
 }
@@ -140,6 +142,7 @@ export class Transcript {
     run.on('output', (terminal, data) => {
       const reading = readingOf(terminal);
       reading.isUnanswered = false;
+      reading.hasErased ||= reading.latest?.isDone === false && data.includes('\x1b[2J');
       // A replay has too much output to read the screen after each piece, so it waits for what could be a prompt.
       reading.hasNews ||= !this.#lab.isReplaying || /[#$>] /.test(data);
       if (!reading.jobs.noteOutput(data)) return;
@@ -152,6 +155,7 @@ export class Transcript {
         const { id, terminal, text, host, container: ranOn = host } = (this.latestLine = message);
         const reading = readingOf(terminal);
         reading.latest = { id, isDone: false };
+        reading.hasErased = false;
         const [command = '', ...continued] = text.trim().split('\n');
         const { view } = run;
         reading.unread.push({ idInLab: id, command, continued, ranOn, step: this.#step, isReplayed: false, view });
@@ -190,7 +194,8 @@ export class Transcript {
     const shown = reading.jobs.withPrompt(screen.textSince());
     const isWaiting = reading.latest?.isDone === true && !reading.isUnanswered;
     const byJobs = isWaiting ? reading.jobs.take(shown) : undefined;
-    const lines = byJobs?.rest ?? shown;
+    const erased = reading.hasErased ? reading.unread.slice(-1) : [];
+    const lines = [...erased.map(({ command }) => `root@${host}:~# ${command}`), ...(byJobs?.rest ?? shown)];
     const remote = reading.unread.filter(({ ranOn }) => ranOn !== host).map(({ command }) => command);
     const found = commandsIn(lines, remote);
     this.unfinishedLine.value = found || this.#lab.isReplaying ? undefined : unfinishedLine(lines);
