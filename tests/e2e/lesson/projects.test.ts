@@ -314,3 +314,15 @@ test('on a phone, the join command that the manager has printed can be tapped on
     .click();
   await expect.poll(() => new HostTerminal(page, 'swarm-worker1').text(), labTime).toContain('joined a swarm');
 });
+
+test("a solution's file opens in the editor as unsaved changes", { tag: '@full' }, async ({ page }) => {
+  await open(page, 'shop-releases');
+  await dockOf(page).locator('[popovertarget]').click();
+  await page.getByRole('button', { name: 'Show solution' }).click();
+  await page.locator('.hints').getByRole('button', { name: 'Edit', exact: true }).click();
+  await expect(page.locator('.monaco-editor .view-lines').first()).toContainText('services');
+  await expect(page.locator('.editor')).toContainText('Not saved');
+  await page.locator('.editor').getByRole('button', { name: /^Save/ }).click();
+  await expect(page.locator('.editor')).not.toContainText('Not saved');
+  expect(await new HostTerminal(page, 'swarm-manager').output('grep order: shop/stack.yml')).toContain('start-first');
+});

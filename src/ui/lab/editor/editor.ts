@@ -71,16 +71,22 @@ export class Editor {
     return this.edits !== undefined && this.edits.from !== this.opened.value?.content;
   }
 
-  /** Opens a file of a host, or starts a new one. Relative paths start at /root. */
-  open(host: string, name: string): void {
+  /**
+   * Opens a file of a host, or starts a new one. Relative paths start at /root.
+   * @param proposed becomes the file's unsaved text, unless the learner has edits of their own there
+   */
+  open(host: string, name: string, proposed?: string): void {
     this.#layout.upperView.value = 'editor';
     this.#layout.showView('map');
     if (name === '') return;
     const path = name.startsWith('/') ? name : `/root/${name}`;
     if (path.endsWith('/')) return this.showFolder(host, path.slice(0, -1) || '/');
-    this.#wanted = { host, path };
+    const wanted = (this.#wanted = { host, path });
     this.wasRefused.value = false;
-    void this.#readFile(this.#wanted);
+    void this.#readFile(wanted).then(() => {
+      const file = this.opened.value;
+      if (proposed !== undefined && file && keyOf(file) === keyOf(wanted) && !this.edits) this.edit(proposed);
+    });
     this.showFolder(host, parentOf(path));
   }
 

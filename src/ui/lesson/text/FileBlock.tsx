@@ -5,7 +5,7 @@ import { Icon } from '../../controls/icons.tsx';
 import { CodeLines } from './CodeLines.tsx';
 
 interface Props extends EditedFile {
-  /** The command that writes it. Without one, it opens in the editor. */
+  /** The command that writes it. Without one, it opens in the editor, as unsaved changes. */
   savedBy?: string;
   t: Messages;
 }
@@ -24,7 +24,7 @@ export function FileBlock({ host, path, content, savedBy, t }: Props): JSX.Eleme
       </div>
       <div class="acts needs-js">
         {savedBy === undefined ? (
-          <button type="button" data-edit={path} data-host={host}>
+          <button type="button" data-edit={path} data-proposed={content} data-host={host}>
             {t.edit}
           </button>
         ) : (

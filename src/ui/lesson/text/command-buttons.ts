@@ -43,9 +43,9 @@ export function startCommandButtons(page: LabPage, until: AddEventListenerOption
     if (address !== undefined) return visit(page, address);
     const button = at?.closest<HTMLElement>('[data-run],[data-power],[data-copy],[data-edit]');
     if (!button) return;
-    const { edit, host = '' } = button.dataset;
+    const { edit, proposed, host = '' } = button.dataset;
     if (button.matches(atOnce)) button.removeAttribute('aria-busy');
-    if (edit !== undefined) return editor.open(host, edit);
+    if (edit !== undefined) return editor.open(host, edit, proposed);
     if (button.dataset['copy'] !== undefined) void copy(page, button, button.dataset['copy']);
     else if (event.timeStamp - (lastRun.get(button) ?? -Infinity) < (event.detail > 1 ? doubleClick : doubleTap)) {
       if (!queued.has(button)) button.removeAttribute('aria-busy');
