@@ -13,18 +13,19 @@ const OPTIONS = `e|regexp= f|file= E|extended-regexp F|fixed-strings P|perl-rege
   r|R|recursive include= exclude= exclude-dir= color|colour=?`;
 type Given = Options<Declared<typeof OPTIONS>>;
 
+/** The cost of compiling one, which can't be interrupted. */
+const STEPS_PER_PATTERN = 100;
+
 function compile(patterns: readonly string[], options: Given, name: string): RegExp {
   const fixed = options.has('F') || name === 'fgrep';
   const extended = options.has('E') || options.has('P') || name === 'egrep';
-  const sources = patterns
-    .flatMap((pattern) => pattern.split('\n'))
-    .map((pattern) =>
-      fixed
-        ? pattern.replace(/[\\^$.*+?()[\]{}|/]/g, '\\$&')
-        : options.has('P')
-          ? pattern.replace(/^(.*)\\K/, '(?<=$1)')
-          : (posixRegex(pattern, extended), posixSource(pattern, extended)),
-    );
+  const sources = patterns.map((pattern) =>
+    fixed
+      ? pattern.replace(/[\\^$.*+?()[\]{}|/]/g, '\\$&')
+      : options.has('P')
+        ? pattern.replace(/^(.*)\\K/, '(?<=$1)')
+        : (posixRegex(pattern, extended), posixSource(pattern, extended)),
+  );
   if (options.has('P') && sources.some((each) => /\\[AZzhQRK]|\(\?[a-zP>]|\[:|[*+]\+/.test(each)))
     throw new NotEmulated('this Perl syntax', undefined, 2);
   let source = sources.map((s) => `(?:${s})`).join('|');
@@ -162,7 +163,9 @@ export const main = program(function* (self, name) {
     }
     patterns.push(pattern);
   }
-  const regex = compile(patterns, options, name);
+  const eachLine = patterns.flatMap((pattern) => pattern.split('\n'));
+  self.clock.budget.spend(STEPS_PER_PATTERN * eachLine.length);
+  const regex = compile(eachLine, options, name);
   const recursive = options.has('r');
   const given = operands.length > 0 ? operands : recursive ? ['.'] : ['-'];
   const paths = (recursive ? given.flatMap((path) => expand(self, path, options)) : given)
