@@ -11,7 +11,9 @@ const [quietTime, limit] = [2 * second, 120 * second];
 /** The page does not offer to skip a shorter wait. */
 const longWait = 3 * second;
 
-const isSleeping = ({ terminals }: View): boolean =>
+/** For a restart policy's delay, or for a `sleep` in a terminal. */
+const isWaiting = ({ containers, terminals }: View): boolean =>
+  Object.values(containers).some(({ state }) => state === 'restarting') ||
   Object.values(terminals).some(({ running, backgroundJobs = [] }) =>
     [running, ...backgroundJobs].some((command) => command.startsWith('sleep ')),
   );
@@ -43,7 +45,7 @@ export class FastForward {
     let last: { since: Micros; isBusy: boolean; swarm: View['swarm'] } | undefined;
     run.on('view', (view) => {
       if (this.#lab.isReplaying) return;
-      const [{ now }, { swarm }, isBusy] = [view.clock, view, unsettled(view) || isSleeping(view)];
+      const [{ now }, { swarm }, isBusy] = [view.clock, view, unsettled(view) || isWaiting(view)];
       const since = last && last.isBusy === isBusy && (isBusy || last.swarm === swarm) ? last.since : now;
       last = { since, isBusy, swarm };
       // Containers often sleep, so a countdown alone is no reason to offer this.

@@ -39,6 +39,7 @@ test.each([
   `alpine sh -c 'while true; do sleep 5; test "$SECONDS" -gt 30 && break; done'`,
   `alpine sh -ec 'while true; do sleep 5; i=$((i + 1)); test $i -lt 6; done'`,
   `alpine sh -c 'check() { test "$SECONDS" -gt 30 && exit; }; while :; do sleep 5; check; done'`,
+  `alpine sh -ec 'while true; do sleep 5; echo >> /count; test $(wc -l < /count) -lt 6; done'`,
   `python python -c 'import time\nfor i in range(6): time.sleep(5)'`,
   'alpine ping -c 30 127.0.0.1',
   'curlimages/curl --retry 5 --retry-connrefused 127.0.0.1:1',
@@ -51,9 +52,9 @@ test.each([
   'while true; do sleep 60; ROUND; done',
   'until false; do sleep 60; ROUND; done',
 ])('an endless loop gets one round, after which it is routine: %s', async (loop) => {
-  const script = loop.replace('ROUND', 'echo round >> /logs/all');
+  const script = loop.replace('ROUND', 'touch /logs/$SECONDS');
   const { lab, seconds } = await quietAfter(`docker run -d -v logs:/logs alpine sh -c '${script}'`);
-  expect(lab.view().hosts[host]!.volumeFiles).toEqual({ 'logs/all': 'round\n' });
+  expect(lab.view().hosts[host]!.volumeFiles).toEqual({ 'logs/60': '' });
   expect(seconds).toBeLessThan(70);
 });
 
