@@ -6,7 +6,7 @@ import { hostOf } from '../../../lab/script/tabs.ts';
 import type { Terminals } from '../../../client/terminals.ts';
 import type { View } from '../../../lab/index.ts';
 import { hostsByPlace } from '../../../lessons/model/places.ts';
-import { commandsIn, unfinishedLine } from './commands.ts';
+import { commandsIn, typedAtPrompt, unfinishedLine } from './commands.ts';
 import { JobOutput } from './job-output.ts';
 import type { Screen } from './screen/screen.ts';
 
@@ -194,7 +194,10 @@ export class Transcript {
     const shown = reading.jobs.withPrompt(screen.textSince());
     const isWaiting = reading.latest?.isDone === true && !reading.isUnanswered;
     const byJobs = isWaiting ? reading.jobs.take(shown) : undefined;
-    const erased = reading.hasErased ? reading.unread.slice(-1) : [];
+    // A program with a screen of its own, such as `watch`, brings its line back.
+    const isShown = ({ command }: EnteredCommand): boolean =>
+      shown.some((line) => typedAtPrompt(line).trim() === command);
+    const erased = reading.hasErased ? reading.unread.slice(-1).filter((each) => !isShown(each)) : [];
     const lines = [...erased.map(({ command }) => `root@${host}:~# ${command}`), ...(byJobs?.rest ?? shown)];
     const remote = reading.unread.filter(({ ranOn }) => ranOn !== host).map(({ command }) => command);
     const found = commandsIn(lines, remote);
