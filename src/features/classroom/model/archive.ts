@@ -132,8 +132,7 @@ async function* batchesOf(file: Blob): AsyncGenerator<object[]> {
 }
 
 /**
- * Creates a class from a file, with a new key for its teacher. The class appears whole or not at all, so the
- * signal is ignored once the last request has been sent.
+ * Creates a class from a file, with a new key for its teacher. The class appears whole or not at all.
  * @throws ArchiveError, RefusedByServer, or another error if the server can't be reached
  */
 export async function importClass(
@@ -153,7 +152,17 @@ export async function importClass(
       onProgress?.((sent += rows.length) / Math.max(total, 1));
     }
     signal?.throwIfAborted();
-    return await post('import-finish', { ...draft, rows: total });
+    const created = await post<{ code: string; key: string }>('import-finish', { ...draft, rows: total });
+    // If the class can't be deleted again, its teacher needs the key.
+    if (
+      signal?.aborted &&
+      (await post('delete', created).then(
+        () => true,
+        () => false,
+      ))
+    )
+      throw signal.reason;
+    return created;
   } catch (error) {
     // If the server can't be told, it deletes the draft by itself.
     if (draft) await post('import-cancel', draft).catch(() => undefined);

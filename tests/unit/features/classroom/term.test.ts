@@ -221,14 +221,17 @@ describe.each(all)('on $name', (kind) => {
     expect(await target.post('rejoin', ann)).toMatchObject({ name: 'Ann' });
   });
 
-  test.each(['import', 'import-rows'])('an import that is canceled during %s leaves nothing', async (request) => {
-    const { file } = await fullClass();
-    const target = await classIn(await kind.open());
-    const before = await contentsOf(target.database);
-    const { post, signal } = canceledDuring(request, target.post);
-    await expect(importClass(post, file, { signal })).rejects.toThrow('aborted');
-    expect(await contentsOf(target.database)).toEqual(before);
-  });
+  test.each(['import', 'import-rows', 'import-finish'])(
+    'an import that is canceled during %s leaves nothing',
+    async (request) => {
+      const { file } = await fullClass();
+      const target = await classIn(await kind.open());
+      const before = await contentsOf(target.database);
+      const { post, signal } = canceledDuring(request, target.post);
+      await expect(importClass(post, file, { signal })).rejects.toThrow('aborted');
+      expect(await contentsOf(target.database)).toEqual(before);
+    },
+  );
 });
 
 test('an import that is canceled while its file is read sends nothing', async () => {
@@ -238,10 +241,12 @@ test('an import that is canceled while its file is read sends nothing', async ()
   expect(post).not.toHaveBeenCalled();
 });
 
-test("an import that is canceled too late still gives the teacher the class's key", async () => {
+test("an import that can't be taken back still gives the teacher the class's key", async () => {
   const { room, file } = await fullClass();
   const target = await classIn(openSqlite(':memory:'));
-  const { post, signal } = canceledDuring('import-finish', target.post);
+  const { post, signal } = canceledDuring('import-finish', (name, body) =>
+    name === 'delete' ? Promise.reject(new TypeError('offline')) : target.post(name, body),
+  );
   expect(await importClass(post, file, { signal })).toEqual({ code: room.code, key: expect.any(String) });
 });
 

@@ -13,6 +13,7 @@ import type { BoardAddress } from '../state/board-address.ts';
 import { isAway } from '../state/board-order.ts';
 import { BoardState } from '../state/board.ts';
 import type { Teacher } from '../state/own-classes.ts';
+import { useRequest } from '../state/use-request.ts';
 import { AgendaBar } from './AgendaBar.tsx';
 import { BoardSignOut, SaveBoardLink } from './BoardSignIn.tsx';
 import { ClassCode, ConnectionNotices, TermDate } from './ClassStatus.tsx';
@@ -20,7 +21,7 @@ import { Projector } from './Projector.tsx';
 import type { TabId, TabProps } from './tab-props.ts';
 import { boardTabs } from './tabs.tsx';
 
-interface Props extends Omit<TabProps, 'board' | 'openTab'> {
+interface Props extends Omit<TabProps, 'board' | 'exporting' | 'openTab'> {
   readonly teacher: Teacher;
   readonly address: BoardAddress;
   readonly onNavigate: (address: BoardAddress) => void;
@@ -42,6 +43,7 @@ export function LiveBoard({ teacher, address, onNavigate, ...course }: Props): J
     document.documentElement.classList.toggle('with-board', !isShutOut);
     return () => document.documentElement.classList.remove('with-board');
   }, [isShutOut]);
+  const exporting = useRequest(locale);
   const hands = useMemo(
     () => computed(() => board.rows.value.filter((row) => row.hand && !isAway(row, board.serverTime.value)).length),
     [board],
@@ -87,7 +89,7 @@ export function LiveBoard({ teacher, address, onNavigate, ...course }: Props): J
   const offerDrop = ({ dataTransfer }: DragEvent): void => {
     if (!takesFiles && !board.isAssistant && dataTransfer?.types.includes('Files')) select('marks');
   };
-  const props: TabProps = { ...course, board, openTab };
+  const props: TabProps = { ...course, board, exporting, openTab };
   return (
     <div class="live-board" onDragEnter={offerDrop}>
       <header>

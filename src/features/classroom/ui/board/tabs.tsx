@@ -59,7 +59,7 @@ function SettingsTab(props: TabProps): JSX.Element {
           <AssistantAccess key={board.teacher.key} {...{ locale, board }} />
         </>
       )}
-      <ExportClass {...{ locale, board }} />
+      <ExportClass {...props} />
       <section class="fields">
         <h2>{classWords[locale].endOrDelete}</h2>
         <EndClass {...props} />

@@ -1,17 +1,15 @@
 import type { JSX } from 'preact';
 import { Progress } from '../../../../ui/controls/Progress.tsx';
 import { saveFile } from '../../../../ui/controls/save-file.ts';
-import type { Locale } from '../../../../ui/words/index.ts';
 import { exportClass, type TransferOptions } from '../../model/archive.ts';
 import { termWords } from '../../words/index.ts';
-import type { BoardState } from '../state/board.ts';
-import { useRequest } from '../state/use-request.ts';
+import type { TabProps } from '../board/tab-props.ts';
 import { dateValue } from './dates.ts';
 
 /** Saves the whole class as one file. */
-export function ExportClass({ locale, board }: { locale: Locale; board: BoardState }): JSX.Element {
+export function ExportClass({ locale, board, exporting }: TabProps): JSX.Element {
   const w = termWords[locale];
-  const { isBusy, problem, progress, run } = useRequest(locale);
+  const { isBusy, problem, progress, run } = exporting;
   const save = async (options: TransferOptions): Promise<void> => {
     const archive = await exportClass((name, body) => board.request(name, body), options);
     saveFile(
