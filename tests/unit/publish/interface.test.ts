@@ -9,6 +9,7 @@ import { englishSections } from '../../../src/site/render/interface-strings.ts';
 import { interfaceTemplate } from '../../../src/publish/interface/template.ts';
 import { checkText } from '../../../src/ui/words/check-text.ts';
 import { condition } from '../../../src/ui/words/conditions.ts';
+import { homeWords } from '../../../src/ui/words/sections/home.ts';
 import { menuWords } from '../../../src/ui/words/sections/menu.ts';
 import { translatable } from '../../../src/ui/words/translatable.ts';
 
@@ -24,6 +25,11 @@ test('a translation replaces English strings, and leaves the others and Korean a
   const words = translatable('menu', menuWords);
   expect(words.en).toEqual({ ...menuWords.en, menu: 'Menü' });
   expect(words.ko).toEqual(menuWords.ko);
+});
+
+test("a translated section keeps the strings that a course can't translate", () => {
+  showPageWith("home:\n  begin: 'Lektion {n} beginnen'\n");
+  expect(translatable('home', homeWords).en).toEqual({ ...homeWords.en, begin: 'Lektion {n} beginnen' });
 });
 
 test.each([
