@@ -252,7 +252,7 @@ test('results are marked as old once a node has joined, also after a reload or U
   await expect(panel).not.toContainText('cluster has changed');
   await page.getByRole('button', { name: /^Undo/ }).click();
   await expect(panel).toContainText('cluster has changed', labTime);
-  await expect(panel.getByRole('button', { name: 'Run the test' })).toBeEnabled();
+  await expect(panel.getByRole('button', { name: 'Run the test' })).toBeEnabled(labTime);
 });
 
 test('a running test can be stopped from anywhere, and a change only grays its results', async ({ page }) => {
