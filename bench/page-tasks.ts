@@ -8,11 +8,11 @@ import { openHost } from '../tests/e2e/embed-host.ts';
 import { pressInLabMenu } from '../tests/e2e/lab-menus.ts';
 import { code, docs } from '../tests/e2e/runnable-docs/docs-site.ts';
 import { stackWith } from './rehearsal-stack.ts';
+import { times } from './tenfold-inputs.ts';
 
 export type Timed = (action: string, work: () => Promise<unknown>) => Promise<void>;
 type Task = (page: Page, scale: number, timed: Timed) => Promise<void>;
 
-const times = <T>(count: number, make: (i: number) => T): T[] => Array.from({ length: count }, (_, i) => make(i));
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const polling = { polling: 50 };
 

@@ -4,7 +4,7 @@
  * `npm run build`.
  *
  * A command's time includes its start, which the row `start` shows. To profile one, set
- * `NODE_OPTIONS='--cpu-prof --cpu-prof-dir=/tmp/profiles'`.
+ * `NODE_OPTIONS='--cpu-prof --cpu-prof-dir=FOLDER'`.
  */
 import { mkdirSync, mkdtempDisposableSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
