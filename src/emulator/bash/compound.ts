@@ -94,7 +94,7 @@ function* forArithmetic(sh: Shell, node: ArithmeticFor, io: Io): Co<number> {
 }
 
 function* loop(sh: Shell, node: While, io: Io): Co<number> {
-  // Nothing follows an endless loop, except the next command line after Ctrl+C.
+  // This is never reset, so it isn't set in an interactive shell, which goes on after Ctrl-C.
   sh.self.isRepeating ||= !sh.interactive && isEndless(sh, node);
   let status = 0;
   for (;;) {
