@@ -14,7 +14,6 @@ import type { Lesson } from '../../lessons/model/schema.ts';
 import { openBrowser } from './start.ts';
 import { serveSite } from '../shared/site-server.ts';
 import { endWhenTold } from '../../cli/shutdown.ts';
-import { uninterrupted } from '../../cli/uninterrupted.ts';
 import { fail, readOptions, wholeOf } from '../../cli/options.ts';
 import { ProgressLine } from '../../cli/progress-line.ts';
 import { packageVersion } from '../../cli/package-folder.ts';
@@ -100,11 +99,8 @@ async function openCourse(path: string | undefined): Promise<{
   };
 }
 
-const { backup } = values;
-if (backup !== undefined) {
-  new ProgressLine().show(`Backing up ${values.database}`);
-  // SQLite can't be stopped halfway, and a partial copy would leave learners' data behind.
-  await uninterrupted(() => backUp(values.database, backup));
+if (values.backup !== undefined) {
+  await backUp(values.database, values.backup);
   process.exit(0);
 }
 

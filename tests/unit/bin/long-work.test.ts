@@ -3,6 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempDisposableSync, readdirSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
+import { DatabaseSync } from 'node:sqlite';
 import { expect, it } from 'vitest';
 import { openSqlite } from '../../../src/features/classroom/server/sqlite.ts';
 
@@ -40,19 +41,22 @@ it.each([
 // Windows has no signals that a program could send itself and catch.
 const withSignals = it.runIf(process.platform !== 'win32');
 
-withSignals('Ctrl-C during a backup leaves no partial copy', async () => {
+withSignals('a backup counts its megabytes, and Ctrl-C ends it without leaving a partial copy', async () => {
   using folder = newFolder();
-  await openSqlite(join(folder.path, 'class.db')).close();
+  const path = join(folder.path, 'class.db');
+  await openSqlite(path).close();
+  using database = new DatabaseSync(path);
+  database.exec('CREATE TABLE filler AS SELECT zeroblob(30e6)');
   const interrupt = `
-    import { DatabaseSync } from 'node:sqlite';
-    const { prepare } = DatabaseSync.prototype;
-    DatabaseSync.prototype.prepare = function (sql) {
-      if (sql.startsWith('VACUUM')) process.kill(process.pid, 'SIGINT');
-      return prepare.call(this, sql);
+    const { write } = process.stderr;
+    process.stderr.write = (text) => {
+      if (text.includes('of 30 MB')) process.kill(process.pid, 'SIGINT');
+      return write.call(process.stderr, text);
     };`;
   const { stderr, signal } = swarmbox(folder.path, ['class', '--database', 'class.db', '--backup', 'copy'], interrupt);
-  expect(readdirSync(folder.path).filter((name) => name.startsWith('copy'))).toEqual(['copy']);
-  expect([stderr, signal]).toEqual([expect.stringContaining('Backing up class.db …'), 'SIGINT']);
+  expect(readdirSync(folder.path).filter((name) => name.startsWith('copy'))).toEqual([]);
+  expect([stderr, signal]).toEqual([expect.stringMatching(/Backing up class.db \(\d+ of 30 MB\) …/), 'SIGINT']);
+  expect(stderr).not.toContain("Can't");
 });
 
 withSignals.each([

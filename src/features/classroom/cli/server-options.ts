@@ -1,6 +1,8 @@
 import { existsSync } from 'node:fs';
 import { fail } from '../../../cli/options.ts';
+import { ProgressLine } from '../../../cli/progress-line.ts';
 import { readText } from '../../../cli/read-text.ts';
+import { uninterrupted } from '../../../cli/uninterrupted.ts';
 import { backUpSqlite } from '../server/backup.ts';
 import type { Database } from '../server/database.ts';
 import { openPostgres } from '../server/postgres.ts';
@@ -46,11 +48,19 @@ export function readAddress(text: string): string {
 }
 
 /** Carries out `--backup`. */
-export function backUp(database: string, file: string): void {
+export async function backUp(database: string, file: string): Promise<void> {
   if (isPostgres(database)) fail('--backup only copies SQLite databases. For PostgreSQL, use pg_dump.');
   if (file === '' || file === '-') fail('--backup needs the name of a new file.');
+  const progress = new ProgressLine();
+  const megabytes = (bytes: number): number => Math.round(bytes / 1e6);
   try {
-    backUpSqlite(database, file);
+    // A partial copy would leave learners' data behind, so it's removed before Ctrl-C takes effect.
+    await uninterrupted((interruption) =>
+      backUpSqlite(database, file, (done, total) => {
+        interruption.throwIfAborted();
+        progress.show(`Backing up ${database} (${megabytes(done)} of ${megabytes(total)} MB)`);
+      }),
+    );
   } catch (error) {
     fail(`Can't back up ${database}: ${(error as Error).message}`);
   }

@@ -14,9 +14,11 @@ import {
 } from '../../../../src/features/classroom/cli/server-options.ts';
 import type { JoinAnswer } from '../../../../src/features/classroom/model/protocol.ts';
 import { connectToClass } from '../../../../src/features/classroom/model/server-connection.ts';
+import { backUpSqlite } from '../../../../src/features/classroom/server/backup.ts';
 import { Classes } from '../../../../src/features/classroom/server/classes.ts';
 import { createClassServer } from '../../../../src/features/classroom/server/http.ts';
 import { AttemptLimiter } from '../../../../src/features/classroom/server/slow-down.ts';
+import { openSqlite } from '../../../../src/features/classroom/server/sqlite.ts';
 import { Watchers } from '../../../../src/features/classroom/server/watchers.ts';
 
 type Teacher = Record<'code' | 'key', string>;
@@ -110,12 +112,26 @@ test('a running server’s backup restores its classes', async () => {
   const { post } = await start({ file: at('class.db') });
   const teacher = await post<Teacher>('create', {});
   await post('join', { code: teacher.code, name: 'Ada' });
-  backUp(at('class.db'), at('backup.db'));
+  await backUp(at('class.db'), at('backup.db'));
   await post('delete', teacher);
 
   copyFileSync(at('backup.db'), at('restored.db'));
   const restored = await start({ file: at('restored.db') });
   expect(await restored.post('board', teacher)).toMatchObject({ rows: [{ name: 'Ada' }] });
+});
+
+test('a backup shows the moment at which it began, however often the server writes meanwhile', async () => {
+  await openSqlite(at('class.db')).close();
+  using server = new DatabaseSync(at('class.db'));
+  server.exec('CREATE TABLE filler AS SELECT zeroblob(10e6)');
+  let writes = 0;
+  await backUpSqlite(at('class.db'), at('copy.db'), () => {
+    if (++writes > 20) throw new Error('It keeps starting over');
+    server.exec('INSERT INTO filler VALUES (1)');
+  });
+  using copy = new DatabaseSync(at('copy.db'));
+  expect(writes).toBeGreaterThan(1);
+  expect(copy.prepare('SELECT count(*) AS n FROM filler').get()).toEqual({ n: 1 });
 });
 
 test('restoring a backup revives no link that was replaced or withdrawn since', async () => {
@@ -124,7 +140,7 @@ test('restoring a backup revives no link that was replaced or withdrawn since', 
   const [ann, ben] = [await post<JoinAnswer>('join', teacher), await post<JoinAnswer>('join', { code: teacher.code })];
   await post('replace-assistant', teacher);
   const assistant = { ...teacher, ...(await post<Teacher>('assistant', teacher)) };
-  backUp(at('class.db'), at('restored.db'));
+  await backUp(at('class.db'), at('restored.db'));
   await post('replace-link', { ...teacher, learner: ben.id });
   await post('withdraw-assistant', teacher);
   const newKey = 'abcdefghij-_0123456789';
@@ -138,18 +154,18 @@ test('restoring a backup revives no link that was replaced or withdrawn since', 
   expect(await restored.post('board', { ...teacher, key: newKey })).toMatchObject({ whole: true });
 });
 
-test('a backup never creates, upgrades or overwrites a database', () => {
+test('a backup never creates, upgrades or overwrites a database', async () => {
   const old = new DatabaseSync(at('old.db'));
   old.exec('CREATE TABLE schema_version AS SELECT 1 AS version; CREATE TABLE learners (id)');
   old.close();
   const before = readFileSync(at('old.db'));
   writeFileSync(at('empty.db'), '');
-  backUp(at('old.db'), at('copy.db'));
-  expect(() => backUp(at('old.db'), at('copy.db'))).toThrow('already exists');
-  expect(() => backUp(at('old.db'), at('no/copy.db'))).toThrow('The folder');
-  expect(() => backUp(at('missing.db'), at('new.db'))).toThrow("doesn't exist");
-  expect(() => backUp(at('empty.db'), at('new.db'))).toThrow("isn't a class server's database");
-  expect(() => backUp('postgres://db/class', at('new.db'))).toThrow('pg_dump');
+  await backUp(at('old.db'), at('copy.db'));
+  await expect(backUp(at('old.db'), at('copy.db'))).rejects.toThrow('already exists');
+  await expect(backUp(at('old.db'), at('no/copy.db'))).rejects.toThrow('The folder');
+  await expect(backUp(at('missing.db'), at('new.db'))).rejects.toThrow("doesn't exist");
+  await expect(backUp(at('empty.db'), at('new.db'))).rejects.toThrow("isn't a class server's database");
+  await expect(backUp('postgres://db/class', at('new.db'))).rejects.toThrow('pg_dump');
   expect(readdirSync(folder).sort()).toEqual(['copy.db', 'empty.db', 'old.db']);
   expect(readFileSync(at('old.db'))).toEqual(before);
 });
