@@ -85,7 +85,15 @@ test(
       await expect(page.getByText(w.outside)).toBeVisible();
 
       await openTab('settings');
-      const archive = await download(board, term.export);
+      const asked = new Promise<Route>((hold) => void board.route('**/class/export-learner', hold, { times: 1 }));
+      const exported = download(board, term.export);
+      const firstLearner = await asked;
+      await openTab('marks');
+      await openTab('settings');
+      await expect(board.getByRole('progressbar', { name: term.export })).toBeVisible();
+      await firstLearner.continue();
+      const archive = await exported;
+      await expect(board.getByText(term.exported)).toBeVisible();
       await board.goto(teachLink(other));
       await expect(button(board, inClass.startLive)).toBeEnabled();
       await board.getByLabel(term.import).setInputFiles({ name: 'ben.txt', mimeType: 'text/plain', buffer });

@@ -18,18 +18,20 @@ export function problemText(error: unknown, locale: Locale, specific: Readonly<R
 interface RequestState {
   readonly isBusy: boolean;
   readonly problem: string;
+  /** What the last request has done, in words. */
+  readonly confirmation: string;
   /** The props for `Progress`, while work that reports its progress is under way. */
   readonly progress?: { readonly share: number | undefined; readonly onCancel: () => void };
 }
 
 type Work = (options: Required<TransferOptions>) => Promise<unknown>;
 
-const idle: RequestState = { isBusy: false, problem: '' };
+const idle: RequestState = { isBusy: false, problem: '', confirmation: '' };
 
-/** Runs a form's requests one at a time, and remembers why the last one failed. */
-export function useRequest(locale: Locale): RequestState & { run: (work: Work) => void } {
+/** Runs a form's requests one at a time, and remembers how the last one ended. */
+export function useRequest(locale: Locale): RequestState & { run: (work: Work, confirmation?: string) => void } {
   const [state, setState] = useState(idle);
-  const run = (work: Work): void => {
+  const run = (work: Work, confirmation = ''): void => {
     if (state.isBusy) return;
     const controller = new AbortController();
     const { signal } = controller;
@@ -46,7 +48,7 @@ export function useRequest(locale: Locale): RequestState & { run: (work: Work) =
       show({ isBusy: true, progress: { share: share || undefined, onCancel } });
     show({ isBusy: true });
     work({ signal, onProgress }).then(
-      () => show(idle),
+      () => show({ confirmation }),
       (error: unknown) => show({ problem: problemText(error, locale) }),
     );
   };

@@ -9,7 +9,7 @@ import { dateValue } from './dates.ts';
 /** Saves the whole class as one file. */
 export function ExportClass({ locale, board, exporting }: TabProps): JSX.Element {
   const w = termWords[locale];
-  const { isBusy, problem, progress, run } = exporting;
+  const { isBusy, problem, confirmation, progress, run } = exporting;
   const save = async (options: TransferOptions): Promise<void> => {
     const archive = await exportClass((name, body) => board.request(name, body), options);
     saveFile(
@@ -22,10 +22,13 @@ export function ExportClass({ locale, board, exporting }: TabProps): JSX.Element
     <section class="fields">
       <h2>{w.archive}</h2>
       <p>{w.exportHelp}</p>
-      <button type="button" class="btn" aria-disabled={isBusy} onClick={() => run(save)}>
+      <button type="button" class="btn" aria-disabled={isBusy} onClick={() => run(save, w.exported)}>
         {w.export}
       </button>
       {progress && <Progress locale={locale} label={w.export} {...progress} />}
+      <p role="status" class={confirmation ? undefined : 'vh'}>
+        {confirmation}
+      </p>
       {problem && <p role="alert">{problem}</p>}
     </section>
   );

@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { useEffect, useMemo, useRef } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { classWords, peopleWords, termWords } from '../../../words/index.ts';
 import { OwnComputer } from '../../people/OwnComputer.tsx';
@@ -14,20 +14,17 @@ type Props = Pick<TabProps, 'locale' | 'board'>;
 function useChange(
   locale: Props['locale'],
 ): [change: (work: () => Promise<unknown>, done: string) => void, JSX.Element] {
-  const { problem, run } = useRequest(locale);
-  const [said, setSaid] = useState('');
+  const { problem, confirmation, run } = useRequest(locale);
   const status = useRef<HTMLParagraphElement>(null);
   const change = (work: () => Promise<unknown>, done: string): void =>
     run(async () => {
-      setSaid('');
       await work();
-      setSaid(done);
       status.current?.focus();
-    });
+    }, done);
   return [
     change,
-    <p key="outcome" role="status" tabIndex={-1} ref={status} class={problem || said ? 'caution' : 'vh'}>
-      {problem || said}
+    <p key="outcome" role="status" tabIndex={-1} ref={status} class={problem || confirmation ? 'caution' : 'vh'}>
+      {problem || confirmation}
     </p>,
   ];
 }
