@@ -10,7 +10,7 @@ export const isTesting = (runner: LessonRunner | undefined, step: string): boole
 
 /** Starts a step's drills. While they run, it counts the checks that are done, and stops the rest. */
 export function DrillButton({ step, onStop }: { step: string; onStop?: () => void }): JSX.Element {
-  const { lab, lesson: runner, t } = useLab();
+  const { lab, lesson: runner, announcer, t } = useLab();
   const results = runner?.resultsOf(step);
   const verdicts = results?.verdicts ?? [];
   const done = verdicts.filter((verdict) => !isAwaited(verdict)).length;
@@ -22,6 +22,7 @@ export function DrillButton({ step, onStop }: { step: string; onStop?: () => voi
     if (isOff || clicks > 1) return;
     if (!isRunning) return void lab.send({ type: 'drill.request' });
     runner!.drills.stop();
+    announcer.say(t.drill.stopped);
     onStop?.();
   };
   return (

@@ -276,6 +276,7 @@ test('a running test can be stopped from anywhere, and a change only grays its r
   await expect(panel.getByRole('button', stop)).toBeVisible();
   await dockOf(page).getByRole('button', stop).click();
   await expect(dockOf(page).getByRole('button', { name: 'Run the test' })).toBeFocused();
+  await expect(page.getByText('The test was stopped.')).toBeAttached();
 });
 
 test('passing a project moves the learner past its part on the home page', async ({ page }) => {

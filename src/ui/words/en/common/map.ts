@@ -133,6 +133,7 @@ export const map = {
     run: 'Run the test',
     running: 'Testing…',
     stop: 'Stop the test',
+    stopped: 'The test was stopped.',
     restoring: 'Loading the results…',
     unsaved: 'Save your changes before you run the test',
     savedSince: 'You’ve changed a file since the test, so run it again',

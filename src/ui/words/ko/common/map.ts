@@ -142,6 +142,7 @@ export const map: typeof en.map = {
     run: '테스트 실행',
     running: '테스트 중…',
     stop: '테스트 중단',
+    stopped: '테스트를 중단했어요.',
     restoring: '결과 불러오는 중…',
     unsaved: '고친 내용을 저장한 뒤 테스트하세요',
     savedSince: '테스트 뒤에 파일이 바뀌었으니 다시 테스트하세요',
