@@ -6,12 +6,16 @@ import type { Screen } from '../../../src/ui/lab/terminal/screen/screen.ts';
 export function textScreen(): Screen {
   let output = '';
   let markedRow = 0;
+  let normal: [output: string, markedRow: number] = ['', 0];
   const rows = (): string[] => stripVTControlCharacters(output).replaceAll('\r', '').split('\n');
   const screen: Partial<Screen> = {
     write: (data) => {
-      const erased = data.lastIndexOf('\x1b[2J');
-      if (erased >= 0) [output, markedRow] = ['', 0];
-      output += data.slice(Math.max(erased, 0));
+      // These sequences switch to the alternate screen, switch back, and erase the screen.
+      for (const part of data.split(/(\x1b\[(?:\?1049[hl]|2J))/))
+        if (part === '\x1b[?1049h') normal = [output, markedRow];
+        else if (part === '\x1b[?1049l') [output, markedRow] = normal;
+        else if (part === '\x1b[2J') [output, markedRow] = ['', 0];
+        else output += part;
     },
     clear: () => void ([output, markedRow] = ['', 0]),
     size: () => defaultTerminalSize,

@@ -62,6 +62,15 @@ test('a command that clears the screen is in the transcript, with what it printe
   );
 });
 
+test('a command with a screen of its own is in the transcript once', async () => {
+  const page = new Page(lesson);
+  const transcript = new Transcript(page.lab, page.terminals);
+  await page.reaches('wait');
+  await page.types('watch hostname', 'Every 2.0s');
+  page.lab.send({ type: 'terminal.input', terminal: `tab:${page.host}`, data: '\x03' });
+  await eventually(() => expect(transcript.entries.map(({ command }) => command)).toEqual(['watch hostname']));
+});
+
 test('pasted lines are not taken for the output of a job', () => {
   const jobs = new JobOutput();
   jobs.noteOutput('[1] 614\r\n');
