@@ -24,8 +24,8 @@ export const types: Stage = { name: 'types', command: 'npm run -s check:ts', nee
 
 export const vitest = 'vitest run --project=!package';
 
-/** The other stages need a core meanwhile, and each worker loads and warms up its own emulator and course. */
-const unitWorkers = Math.min(4, Math.max(1, availableParallelism() - 1));
+/** Each worker loads and warms up its own emulator and course. A single one would outlast all other stages. */
+const unitWorkers = Math.min(4, Math.max(2, availableParallelism() - 1));
 
 const differential = 'node tests/conformance/differential/run.ts';
 
