@@ -363,7 +363,7 @@ function* operate(sh: Shell, target: Parameter, operation: ParameterOperation, i
       if (pattern === '' && !/[#%]/.test(operation.operator)) return target.values;
       const [head, tail] = [operation.operator === '/#' ? '^' : '', operation.operator === '/%' ? '$' : ''];
       const regex = new TypedRegExp(`${head}(?:${pattern})${tail}`, operation.operator === '//' ? 'gu' : 'u');
-      return target.values.map((value) => value.replace(regex, () => replacement));
+      return target.values.map((value) => regex.replaceIn(value, () => replacement));
     }
     case 'Slice': {
       const offset = Number(yield* calculate(sh, operation.offset.text, io));

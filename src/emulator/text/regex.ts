@@ -1,4 +1,4 @@
-import { checkSteps, limits, OverLimit } from '../sim/index.ts';
+import { checkSteps, limits, OverLimit, textLength } from '../sim/index.ts';
 
 /*
  * Regular expressions from users. JavaScript's engine tries one way after the other, so `(a+)+$` takes practically
@@ -342,6 +342,25 @@ export class TypedRegExp extends RegExp {
   /** The lab's steps that the latest search took. JavaScript's engine only gets searches that take hardly any. */
   get steps(): number {
     return Math.floor(this.#work.ops / OPS_PER_STEP);
+  }
+
+  /**
+   * Like `String.replace`, which would collect millions of matches before it replaces the first.
+   * @throws OverLimit as soon as the result is too long
+   */
+  replaceIn(text: string, replacementOf: (match: RegExpExecArray) => string): string {
+    const { global, unicode } = this;
+    const parts: string[] = [];
+    let [length, end] = [0, 0];
+    this.lastIndex = 0;
+    for (let match = this.exec(text); match; match = global ? this.exec(text) : null) {
+      const part = text.slice(end, match.index) + replacementOf(match);
+      length = textLength(length + part.length);
+      parts.push(part);
+      end = match.index + match[0].length;
+      if (match[0] === '') this.lastIndex = end + (unicode && text.codePointAt(end)! > 0xffff ? 2 : 1);
+    }
+    return parts.join('') + text.slice(end);
   }
 
   override exec(text: string): RegExpExecArray | null {

@@ -126,6 +126,10 @@ export const written: Readonly<Record<string, readonly string[]>> = {
     echo a | sed ':a; s/.*/&&/; ba'
     echo a | sed ':a; H; G; ba'
     sed 's/a/&&&&&&&&&&&&&&&&&&&&&&&&&&&&&&&&&&&&&&&&/g' /line | wc -c
+    awk '{ gsub(/a/, "&&&&&&&&"); print }' /line | wc -c
+    awk -F '[a]' '{ print NF }' /line
+    jq -R 'gsub("a"; "b")' /line | wc -c
+    grep --color=always a /line | wc -c
     seq 100000000 | sort | tail -1
     yes | tac
     yes | tail -n 400000000

@@ -40,6 +40,7 @@ it.each([
   ["jq -n 'reduce range(60) as $i (1; [., .])'", 'it needs more than 64 MiB of memory'],
   ["jq -n 'def f: f; f'", 'it nests too deeply'],
   ["printf '%400000000s' a", 'it needs a text of more than 16 MiB'],
+  ["x=$(printf '%100000s'); echo ${x// /$x}", 'it needs a text of more than 16 MiB'],
   [`awk 'BEGIN { while (1) a[i++] = sprintf("%1000000d", i) }'`, 'it needs more than 64 MiB of memory'],
   [':(){ :|:& };:', 'it starts too many processes'],
   ['while :; do sleep 1000 & done 2> /dev/null', 'it starts too many processes'],

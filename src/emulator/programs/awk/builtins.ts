@@ -1,4 +1,4 @@
-import { second, textLength, type Co } from '../../sim/index.ts';
+import { second, type Co } from '../../sim/index.ts';
 import { TypedRegExp } from '../../text/regex.ts';
 import { strftime } from '../../text/strftime.ts';
 import { Failure } from '../shared/options.ts';
@@ -33,12 +33,12 @@ function* substitute(call: Call): Co<Value> {
   const replacement = yield* call.text(1);
   const target = args[2] ?? RECORD;
   let count = 0;
-  const result = awk.state
-    .text(yield* awk.evaluate(target))
-    .replace(new TypedRegExp(regex.source, name === 'gsub' ? 'g' : ''), (whole) => {
-      textLength(++count * replacement.length);
-      return replacement.replace(/\\\\&|\\&|&/g, (m) => (m === '&' ? whole : '&'));
-    });
+  const parts = replacement.split(/(\\\\&|\\&|&)/).filter(Boolean);
+  const text = awk.state.text(yield* awk.evaluate(target));
+  const result = new TypedRegExp(regex.source, name === 'gsub' ? 'g' : '').replaceIn(text, ([whole]) => {
+    count++;
+    return parts.map((part) => (part === '&' ? whole : part.endsWith('&') ? '&' : part)).join('');
+  });
   if (count > 0) yield* awk.assign(target, result);
   return count;
 }

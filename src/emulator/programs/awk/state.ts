@@ -1,5 +1,5 @@
 import type { Process } from '../../host/index.ts';
-import { bounded, Heap, listLength } from '../../sim/index.ts';
+import { bounded, Heap, limits, listLength } from '../../sim/index.ts';
 import { printf } from '../../bash/printf.ts';
 import { formatGeneral } from '../../text/numbers.ts';
 import { TypedRegExp } from '../../text/regex.ts';
@@ -152,7 +152,8 @@ export class State {
         .filter((word) => word !== '');
     if (separator === '') return bounded([...text]);
     if (separator.length === 1 && separator !== '\\') return text.split(separator);
-    return text.split(new TypedRegExp(this.regex(separator).source.replace(/\((?!\?)/g, '(?:')));
+    const regex = new TypedRegExp(this.regex(separator).source.replace(/\((?!\?)/g, '(?:'));
+    return bounded(text.split(regex, limits.items + 1));
   }
 
   #resize(count: number): void {

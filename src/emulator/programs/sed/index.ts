@@ -1,5 +1,5 @@
 import { Errno, type Process } from '../../host/index.ts';
-import { bounded, textLength, type Co } from '../../sim/index.ts';
+import { bounded, type Co } from '../../sim/index.ts';
 import { errorSubject, isBusybox } from '../shared/busybox.ts';
 import { linesOf, openInput } from '../shared/input.ts';
 import { Failure, program, readOptions } from '../shared/options.ts';
@@ -187,18 +187,11 @@ class Machine {
     const all = flags.includes('g');
     let count = 0;
     let done = false;
-    let length = 0;
-    const result = this.#pattern.replace(regex, (...args: unknown[]) => {
-      const groups = args
-        .filter((arg): arg is string | undefined => typeof arg !== 'number' && typeof arg !== 'object')
-        .slice(0, -1);
-      const whole = groups[0] ?? '';
+    const result = regex.replaceIn(this.#pattern, (match) => {
       count++;
-      if (count < wanted || (!all && count > wanted)) return whole;
+      if (count < wanted || (!all && count > wanted)) return match[0];
       done = true;
-      const text = expand(replacement, groups);
-      textLength((length += text.length));
-      return text;
+      return expand(replacement, match);
     });
     if (!done) return;
     this.#pattern = result;

@@ -18,7 +18,7 @@ export interface SedCommand {
   /** Text of a, i, c; label of b, t, `:`; status of q. */
   text: string;
   end: number;
-  regex?: RegExp;
+  regex?: TypedRegExp;
   /** Literal pieces, group numbers, and case changes. */
   replacement?: (string | number)[];
   flags?: string;
@@ -98,7 +98,7 @@ class Parser {
     return { kind: 'regex', regex: this.#regex(source, insensitive ? 'i' : '') };
   }
 
-  #regex(source: string, flags: string): RegExp {
+  #regex(source: string, flags: string): TypedRegExp {
     if (source === '') {
       if (!this.#lastRegex) this.#fail('no previous regular expression');
       return new TypedRegExp(this.#lastRegex.source, flags);

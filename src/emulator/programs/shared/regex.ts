@@ -56,7 +56,7 @@ function bracket(pattern: string, start: number): [string, number] {
 }
 
 /** Compiles a POSIX regular expression. Throws Failure with grep's message. */
-export function posixRegex(pattern: string, extended: boolean, flags = ''): RegExp {
+export function posixRegex(pattern: string, extended: boolean, flags = ''): TypedRegExp {
   if (/^\[\^?\]?[^\]]*$/.test(pattern))
     throw new Failure(pattern === '[' ? 'Invalid regular expression' : 'Unmatched [, [^, [:, [., or [=', 2);
   try {

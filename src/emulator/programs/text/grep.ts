@@ -16,7 +16,7 @@ type Given = Options<Declared<typeof OPTIONS>>;
 /** The cost of compiling one, which can't be interrupted. */
 const STEPS_PER_PATTERN = 100;
 
-function compile(patterns: readonly string[], options: Given, name: string): RegExp {
+function compile(patterns: readonly string[], options: Given, name: string): TypedRegExp {
   const fixed = options.has('F') || name === 'fgrep';
   const extended = options.has('E') || options.has('P') || name === 'egrep';
   const sources = patterns.map((pattern) =>
@@ -44,13 +44,13 @@ const paint = (on: boolean, code: string, text: string): string =>
 /** One file's search. */
 class Search {
   readonly #self: Process;
-  readonly #regex: RegExp;
+  readonly #regex: TypedRegExp;
   readonly #options: Given;
   readonly #label: string;
   readonly #colour: boolean;
   matched = false;
 
-  constructor(self: Process, regex: RegExp, options: Given, label: string, colour: boolean) {
+  constructor(self: Process, regex: TypedRegExp, options: Given, label: string, colour: boolean) {
     this.#self = self;
     this.#regex = regex;
     this.#options = options;
@@ -119,7 +119,7 @@ class Search {
     }
     const painted =
       this.#colour && !o.has('v')
-        ? line.replace(this.#regex, (text) => (text === '' ? '' : paint(true, '01;31', text)))
+        ? this.#regex.replaceIn(line, ([text]) => (text === '' ? '' : paint(true, '01;31', text)))
         : line;
     yield* this.#self.print(`${this.#head(number, ':')}${painted}\n`);
   }

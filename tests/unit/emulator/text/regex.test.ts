@@ -39,6 +39,23 @@ describe('TypedRegExp', () => {
     expect([...'xabyb'.matchAll(regex)].map(({ index }) => index)).toEqual([1, 4]);
   });
 
+  it.each([
+    ['b+', '', 'abbab'],
+    ['b*', 'g', 'abba'],
+    ['(a|b)*?', 'g', 'abc'],
+    ['', 'gu', 'a🐳b'],
+    ['^|$', 'gm', 'a\nb'],
+  ])('replaces %s (%s) as JavaScript does', (source, flags, text) => {
+    const replaced = new TypedRegExp(source, flags).replaceIn(text, ([whole]) => `<${whole}>`);
+    expect(replaced).toBe(text.replace(new RegExp(source, flags), '<$&>'));
+  });
+
+  it('stops replacing as soon as the result is too long', () => {
+    const regex = new TypedRegExp('a', 'g');
+    expect(() => regex.replaceIn(long, () => 'b'.repeat(2 ** 23))).toThrow('more than 16 MiB');
+    expect(regex.lastIndex).toBe(3);
+  });
+
   it('agrees with JavaScript on random patterns', async () => {
     const { pattern } = fc.letrec<{ pattern: string }>((tie) => ({
       pattern: fc.oneof(

@@ -1,3 +1,4 @@
+import { listLength } from '../../../sim/index.ts';
 import { TypedRegExp } from '../../../text/regex.ts';
 import { made, type Found, type Run } from '../evaluate.ts';
 import { described, JqError, operations, type Json } from '../values.ts';
@@ -39,8 +40,12 @@ const searching =
         const text = asText(input.value, `${described(input.value)} cannot be matched, as it is not a string`);
         const [source = null, flags = given] = Array.isArray(pattern) ? (pattern as Json[]) : [pattern];
         const letters = typeof flags === 'string' ? flags : '';
-        const found = [...text.matchAll(expression(source, letters))];
-        return use({ text, matches: every || letters.includes('g') ? found : found.slice(0, 1) }, args);
+        const matches: RegExpExecArray[] = [];
+        for (const found of text.matchAll(expression(source, letters))) {
+          listLength(matches.push(found));
+          if (!every && !letters.includes('g')) break;
+        }
+        return use({ text, matches }, args);
       },
     );
 
