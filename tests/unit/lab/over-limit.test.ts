@@ -36,6 +36,7 @@ it.each([
   ['for i in {1..100000000}; do echo $i; done', 'it needs a list of more than 1048576 items'],
   ['python3 -c "[0] * 10**9"', 'it needs a list of more than 1048576 items'],
   ["jq -n '[range(1e9)] | length'", 'it computes too much at once'],
+  [`printf '%200000s' | jq -R 'gsub(" "; "x")'`, 'it computes too much at once'],
   ['seq 60000 > many; grep -f many many', 'it computes too much at once'],
   ["jq -n 'reduce range(60) as $i (1; [., .])'", 'it needs more than 64 MiB of memory'],
   ["jq -n 'def f: f; f'", 'it nests too deeply'],

@@ -8,4 +8,9 @@ describe('jq', () => {
   it.each(expected.cases)('$args', async ({ args, input = expected.input, out, err, status }) => {
     expect(await run(['jq', ...args], input)).toEqual({ out, err, status });
   });
+
+  it('replaces thousands of matches', async () => {
+    const result = await run(['jq', '-Rsj', 'gsub("\\n"; ",")'], 'a\n'.repeat(20_000));
+    expect(result).toEqual({ out: 'a,'.repeat(20_000), err: '', status: 0 });
+  });
 });

@@ -14,11 +14,24 @@ export function* choices(
   args: readonly Run[],
   input: Found,
   use: (values: readonly Json[]) => Iterable<Found>,
-  given: readonly Json[] = [],
 ): Iterable<Found> {
-  const next = args[given.length];
-  if (!next) yield* use(given);
-  else for (const { value } of next(input)) yield* choices(args, input, use, [...given, value]);
+  // `gsub` has an argument for each match, which are too many for recursion.
+  const open: Iterator<Found>[] = [];
+  const values: Json[] = [];
+  do {
+    const next = args[open.length];
+    if (next) open.push(next(input)[Symbol.iterator]());
+    else yield* use([...values]);
+    // Takes the next value of the last argument that has one left.
+    while (open.length > 0) {
+      const found = open.at(-1)!.next();
+      if (!found.done) {
+        values[open.length - 1] = found.value.value;
+        break;
+      }
+      open.pop();
+    }
+  } while (open.length > 0);
 }
 
 /** Converts functions of values to the form that the evaluator calls. */

@@ -1,4 +1,4 @@
-import { listLength } from '../../../sim/index.ts';
+import { checkSteps, listLength } from '../../../sim/index.ts';
 import { TypedRegExp } from '../../../text/regex.ts';
 import { made, type Found, type Run } from '../evaluate.ts';
 import { described, JqError, operations, type Json } from '../values.ts';
@@ -82,8 +82,11 @@ function parts({ text, matches }: Search): string[] {
 
 const splits = (search: Search): Found[] => parts(search).map(made);
 
+const stepsPerReplacement = 40;
+
 /** Replaces every match by the filter's result for its named groups; returns a text for each combination of results. */
 function* sub(search: Search, [, by]: readonly Run[]): Iterable<Found> {
+  checkSteps(search.matches.length * stepsPerReplacement);
   const [before = '', ...after] = parts(search);
   const fresh = search.matches.map(
     (each): Run =>
