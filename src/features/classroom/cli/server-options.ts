@@ -53,14 +53,11 @@ export async function backUp(database: string, file: string): Promise<void> {
   if (file === '' || file === '-') fail('--backup needs the name of a new file.');
   const progress = new ProgressLine();
   const megabytes = (bytes: number): number => Math.round(bytes / 1e6);
+  const onProgress = (done: number, total: number): void =>
+    progress.show(`Backing up ${database} (${megabytes(done)} of ${megabytes(total)} MB)`);
   try {
     // A partial copy would leave learners' data behind, so it's removed before Ctrl-C takes effect.
-    await uninterrupted((interruption) =>
-      backUpSqlite(database, file, (done, total) => {
-        interruption.throwIfAborted();
-        progress.show(`Backing up ${database} (${megabytes(done)} of ${megabytes(total)} MB)`);
-      }),
-    );
+    await uninterrupted((signal) => backUpSqlite(database, file, { signal, onProgress }));
   } catch (error) {
     fail(`Can't back up ${database}: ${(error as Error).message}`);
   }

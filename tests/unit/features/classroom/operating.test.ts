@@ -14,11 +14,9 @@ import {
 } from '../../../../src/features/classroom/cli/server-options.ts';
 import type { JoinAnswer } from '../../../../src/features/classroom/model/protocol.ts';
 import { connectToClass } from '../../../../src/features/classroom/model/server-connection.ts';
-import { backUpSqlite } from '../../../../src/features/classroom/server/backup.ts';
 import { Classes } from '../../../../src/features/classroom/server/classes.ts';
 import { createClassServer } from '../../../../src/features/classroom/server/http.ts';
 import { AttemptLimiter } from '../../../../src/features/classroom/server/slow-down.ts';
-import { openSqlite } from '../../../../src/features/classroom/server/sqlite.ts';
 import { Watchers } from '../../../../src/features/classroom/server/watchers.ts';
 
 type Teacher = Record<'code' | 'key', string>;
@@ -120,18 +118,11 @@ test('a running server’s backup restores its classes', async () => {
   expect(await restored.post('board', teacher)).toMatchObject({ rows: [{ name: 'Ada' }] });
 });
 
-test('a backup shows the moment at which it began, however often the server writes meanwhile', async () => {
-  await openSqlite(at('class.db')).close();
-  using server = new DatabaseSync(at('class.db'));
-  server.exec('CREATE TABLE filler AS SELECT zeroblob(10e6)');
-  let writes = 0;
-  await backUpSqlite(at('class.db'), at('copy.db'), () => {
-    if (++writes > 20) throw new Error('It keeps starting over');
-    server.exec('INSERT INTO filler VALUES (1)');
-  });
-  using copy = new DatabaseSync(at('copy.db'));
-  expect(writes).toBeGreaterThan(1);
-  expect(copy.prepare('SELECT count(*) AS n FROM filler').get()).toEqual({ n: 1 });
+test('a backup has nothing that was deleted, even if the database still does', async () => {
+  using old = new DatabaseSync(at('old.db'));
+  old.exec("CREATE TABLE learners AS SELECT 'Ada Lovelace' AS name; DELETE FROM learners WHERE name > ''");
+  await backUp(at('old.db'), at('copy.db'));
+  expect(['old.db', 'copy.db'].map((name) => readFileSync(at(name)).includes('Lovelace'))).toEqual([true, false]);
 });
 
 test('restoring a backup revives no link that was replaced or withdrawn since', async () => {
