@@ -15,7 +15,7 @@ export function* choices(
   input: Found,
   use: (values: readonly Json[]) => Iterable<Found>,
 ): Iterable<Found> {
-  // `gsub` has an argument for each match, which are too many for recursion.
+  // `gsub` passes one argument for each match, so recursion would overflow the stack.
   const open: Iterator<Found>[] = [];
   const values: Json[] = [];
   do {

@@ -57,7 +57,7 @@ export const term = {
   exportHelp:
     "The file has everyone's details, work and marks, so keep it private. You can import it on the Teach a class page of any class server.",
   export: 'Export the class',
-  exported: 'The class is exported. Look for the file in your downloads.',
+  exported: 'The class has been exported. Look for the file in your downloads.',
   import: 'Import a class',
   gone: "This link doesn't open a class anymore: it was replaced, or the class was deleted. Whoever runs the server can give you a new link, or may have a backup. If you exported the class, you can import it again.",
   refused: {
