@@ -11,4 +11,4 @@ export { complete } from './complete.ts';
 export { expandHistory } from './editor/events.ts';
 export { evaluate } from './evaluate.ts';
 export { runInput, runScript } from './script.ts';
-export { endOfFile, malformed } from './syntax.ts';
+export { awaitedWord, endOfFile, malformed } from './syntax.ts';

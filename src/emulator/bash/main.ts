@@ -14,6 +14,12 @@ import type * as Language from './language.ts';
 /** Parses and runs commands. It is loaded for a shell's first command, so that the prompt appears sooner. */
 const language: Part<typeof Language> = () => import('./language.ts');
 
+/**
+ * Parsing a command again after each of its lines takes quadratic time. So beyond this many characters, that's only done
+ * for a line that may end it.
+ */
+const longCommand = 4096;
+
 /** The parsed command line of a shell. */
 interface Invocation {
   command: string | undefined;
@@ -189,7 +195,7 @@ class Prompt {
       line += text.split('\n').length;
       const [terminal, { host, space }] = [this.#terminal, sh.self];
       const container = space.base === host.root ? undefined : space.hostname;
-      const keys = this.#editor?.keys.typed ?? '';
+      const keys = this.#editor?.keys.takeTyped() ?? '';
       if (terminal) host.reportCommand({ terminal, command: text, keys, container });
       if (!host.clock.trace?.omitsCommand) yield* this.#runCommand(text);
       if (terminal) host.reportCommand({ terminal, exit: sh.status });
@@ -235,6 +241,8 @@ class Prompt {
     let text = '';
     let entry = '';
     let literal = false;
+    let awaited: string | undefined;
+    let isData: boolean | undefined;
     this.#editor?.keys.beginCommand();
     for (;;) {
       const ps = text === '' ? (sh.vars.get('PS1') ?? '') : (sh.vars.get('PS2') ?? '> ');
@@ -256,10 +264,12 @@ class Prompt {
         sh.status = 2;
         return '';
       }
-      const { endOfFile, expandHistory, parse, malformed } = yield* this.#load();
+      const { awaitedWord, endOfFile, expandHistory, parse, malformed } = yield* this.#load();
       // As in bash 5.2, `!` is an ordinary character in a here-document and between single quotes.
-      const isData =
-        text !== '' && (endOfFile(text) !== undefined || malformed(text, parse(text))?.message.endsWith("`''"));
+      if (/[!^]/.test(outcome.text))
+        isData ??=
+          text !== '' &&
+          (endOfFile(text) !== undefined || malformed(text, parse(text))?.message.endsWith("`''") === true);
       const { line, missing } = isData
         ? { line: outcome.text, missing: undefined }
         : expandHistory(outcome.text, sh.history.lines);
@@ -269,9 +279,18 @@ class Prompt {
       }
       if (line !== outcome.text) yield* write(io, 2, `${line}\n`);
       // A backslash before the newline joins the lines; else the newline is part of the text.
-      text = /(^|[^\\])(\\\\)*\\$/.test(text) ? text.slice(0, -1) + line : text === '' ? line : `${text}\n${line}`;
+      text =
+        text.endsWith('\\') && /(^|[^\\])(\\\\)*\\$/.test(text)
+          ? text.slice(0, -1) + line
+          : text === ''
+            ? line
+            : `${text}\n${line}`;
       entry = entry === '' ? line : oneLine(entry, line, literal);
-      const error = text.trim() === '' ? undefined : malformed(text, parse(text));
+      if (awaited !== undefined && !line.includes(awaited)) continue;
+      isData = undefined;
+      const script = parse(text);
+      const error = text.trim() === '' ? undefined : malformed(text, script);
+      if (text.length > longCommand) awaited = awaitedWord(script);
       literal = error !== undefined && (/matching/.test(error.message) || text.includes('<<'));
       if (error?.incomplete) continue;
       sh.history.remember(entry, sh.self.clock.now);

@@ -66,6 +66,19 @@ export function malformed(text: string, script: ParsedScript, flavour: Flavour =
   return { incomplete: false, message: `syntax error near unexpected token \`${printable(token)}'`, pos: error.pos };
 }
 
+/** What an incomplete text can't be completed without: a closing word or quote, or a here-document's delimiter. */
+export function awaitedWord(script: ParsedScript): string | undefined {
+  const { message = '' } = script.errors?.[0] ?? {};
+  if (message.startsWith('unterminated')) return closers.find(([pattern]) => pattern.test(message))?.[1];
+  let delimiter: string | undefined;
+  const visit = (node: SyntaxNode): void => {
+    if (node.type === 'HereDoc' && !node.closing) delimiter ??= node.delimiter?.value;
+    else forEachChild(node, visit);
+  };
+  forEachChild(script, visit);
+  return delimiter ?? /^expected '(\S+)' to close /.exec(message)?.[1];
+}
+
 /** The missing delimiter of a text's last here-document, if the text is complete otherwise. */
 export function endOfFile(text: string): string | undefined {
   const [, word] = /<<-?\s*["']?(\w+)/.exec(text) ?? [];

@@ -11,7 +11,8 @@ export class Buffer {
   }
 
   insert(text: string): void {
-    this.#replace(this.cursor, this.cursor, text);
+    if (this.cursor === this.text.length) this.set(this.text + text);
+    else this.#replace(this.cursor, this.cursor, text);
   }
 
   #replace(from: number, to: number, text: string): void {

@@ -93,7 +93,8 @@ export class Editor {
         buffer.set(first);
         this.keys.unread(`\r${others.join('\r')}`);
       }
-      yield* this.#screen.show(buffer.text, buffer.cursor);
+      if (key.name === 'Insert') yield* this.#screen.showTyped(key.text, buffer.text, buffer.cursor);
+      else yield* this.#screen.show(buffer.text, buffer.cursor);
     }
   }
 

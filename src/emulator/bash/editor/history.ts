@@ -33,7 +33,7 @@ export class HistoryPosition {
 /** Adds a line to a history entry: joined to one line if the syntax allows it (bash's cmdhist). */
 export function oneLine(before: string, line: string, literal: boolean): string {
   if (literal) return `${before}\n${line}`;
-  return /(?:\b(?:do|then|else|in)|[{(|;&])\s*$/.test(before) || line.trim() === ''
+  return /(?:\b(?:do|then|else|in)|[{(|;&])$/.test(before.trimEnd().slice(-8)) || line.trim() === ''
     ? `${before} ${line}`
     : `${before}; ${line}`;
 }

@@ -40,28 +40,31 @@ export class Keys {
   readonly #input: OpenFile;
   #buffer = '';
   #typed = '';
+  #taken = 0;
 
   /** @param input the terminal, in raw mode */
   constructor(input: OpenFile) {
     this.#input = input;
   }
 
-  /** Reads only one character, because further input may belong to the next program. */
-  *#fill(): Co<boolean> {
+  /** Reads only one character, because further input may belong to the next program. Empty after a hang-up. */
+  *#fill(): Co<string> {
     const data = yield* this.#input.read(1);
     this.#buffer += data;
     this.#typed += data;
-    return data !== '';
+    return data;
   }
 
-  /** The input that was read since `beginCommand`. */
-  get typed(): string {
-    return this.#typed;
+  /** The input that was read since `beginCommand`. A paste belongs to its first command, so the others get nothing. */
+  takeTyped(): string {
+    const isNew = this.#typed.length > this.#taken;
+    this.#taken = this.#typed.length;
+    return isNew ? this.#typed : '';
   }
 
   /** Forgets what was typed, unless the next command continues a paste. */
   beginCommand(): void {
-    if (this.#buffer === '') this.#typed = '';
+    if (this.#buffer === '') [this.#typed, this.#taken] = ['', 0];
   }
 
   /** The next key; undefined when the terminal has hung up. */
@@ -86,7 +89,12 @@ export class Keys {
   *#escape(): Co<Key | undefined> {
     while (/^\x1b(\[[\d;]*|O)?$/.test(this.#buffer)) if (!(yield* this.#fill())) return undefined;
     if (this.#buffer.startsWith('\x1b[200~')) {
-      while (!this.#buffer.endsWith(PASTE_END)) if (!(yield* this.#fill())) return undefined;
+      // Looking at the whole buffer for each character would copy it each time.
+      for (let tail = this.#buffer; !tail.endsWith(PASTE_END);) {
+        const character = yield* this.#fill();
+        if (!character) return undefined;
+        tail = tail.slice(-PASTE_END.length) + character;
+      }
       return this.#take(this.#buffer.length, { name: 'Paste', text: this.#buffer.slice(6, -PASTE_END.length) });
     }
     const m = /^\x1b(\[[\d;]*[^\d;]|O.)/.exec(this.#buffer);

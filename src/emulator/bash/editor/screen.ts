@@ -16,6 +16,8 @@ export class Screen {
   #cursor = 0;
   /** Columns of the prompt's last line. */
   #start = 0;
+  /** Where the shown text ends, while the cursor is there, and the width for which that holds. */
+  #end: { cell: Cell; cols: number } | undefined;
 
   constructor(output: OpenFile, terminal: Terminal) {
     this.#output = output;
@@ -48,7 +50,7 @@ export class Screen {
   *begin(prompt: string): Co<void> {
     const last = prompt.slice(prompt.lastIndexOf('\n') + 1);
     this.#start = cellWidth(last.replace(/\x1b\[[\d;?]*[A-Za-z]/g, ''));
-    [this.#shown, this.#cursor] = ['', 0];
+    [this.#shown, this.#cursor, this.#end] = ['', 0, undefined];
     yield* this.#output.write(prompt);
   }
 
@@ -94,9 +96,20 @@ export class Screen {
       else if (oldEnd.row === end.row && oldEnd.col > end.col) out += '\x1b[K';
       at = end;
     }
-    out += this.#move(at, cellIn(text, cursor));
+    const cell = cellIn(text, cursor);
+    out += this.#move(at, cell);
     [this.#shown, this.#cursor] = [text, cursor];
+    this.#end = cursor === text.length ? { cell, cols: this.#cols } : undefined;
     if (out) yield* this.#output.write(out);
+  }
+
+  /** Like `show`, after `typed` was inserted. At the end of a line, that takes no longer however long the line is. */
+  *showTyped(typed: string, text: string, cursor: number): Co<void> {
+    const end = this.#end;
+    if (end?.cols !== this.#cols) return yield* this.show(text, cursor);
+    [this.#shown, this.#cursor] = [text, cursor];
+    this.#end = { cell: this.#cellAfter(typed, end.cell), cols: end.cols };
+    yield* this.#output.write(this.#drawn(typed, end.cell));
   }
 
   /** Moves the cursor below the line. */
