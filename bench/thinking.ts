@@ -12,7 +12,7 @@ import { finish } from '../src/course/prove/prove.ts';
 import { advanceTo, createLab, type Lab, type LabPort } from '../src/lab/index.ts';
 import { openLocalLab } from '../src/lab/run/local-port.ts';
 import { runProbes } from '../src/lab/run/probe.ts';
-import { Quiet } from '../src/lab/run/quiet.ts';
+import { RestRule } from '../src/lab/run/rest-rule.ts';
 import { minute, second } from '../src/lab/time.ts';
 import { drillOf, withoutDrills } from '../src/lessons/model/drills.ts';
 import type { Lesson } from '../src/lessons/model/schema.ts';
@@ -29,16 +29,16 @@ const { values, positionals } = parseArgs({ allowPositionals: true, options: { '
 
 /** Thinks for a while before each input, and then takes the time to type it. */
 function learner(thought: number): Pause {
-  const quiets = new WeakMap<Lab, Quiet>();
+  const rules = new WeakMap<Lab, RestRule>();
   return function* (local, step, next) {
     const { lab } = local;
-    const quiet = quiets.get(lab) ?? new Quiet(lab);
-    quiets.set(lab, quiet);
+    const rule = rules.get(lab) ?? new RestRule(lab);
+    rules.set(lab, rule);
     const needsTime = timeNeedsOf(withoutDrills(step).checks);
     for (const end = lab.now + thought; lab.now < end; yield* local.advance(second / 10)) {
       const { verdicts, met } = local.tracker.standing;
-      const isWaiting = needsTime(verdicts, lab.now) && !met;
-      if (quiet.isQuiet() && !values['no-rests'] && !isWaiting) break;
+      rule.isAwaited = needsTime(verdicts) && !met;
+      if (rule.isDue() && !values['no-rests']) break;
     }
     if (next.type === 'exec') yield* local.advance((next.command.length / keysPerSecond) * second);
   };

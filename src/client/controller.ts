@@ -109,7 +109,7 @@ export class LabController {
     return this.#isStopped.value;
   }
 
-  /** Whether the clock waits for the next input, because nothing is happening. */
+  /** Whether the clock waits for the next input, because the learner has done nothing for a while. */
   get isResting(): boolean {
     return this.#isResting.value;
   }
@@ -394,7 +394,7 @@ export class LabController {
   }
 
   #sendRest(): void {
-    this.#runs.post({ type: 'rest', isAllowed: this.time.mayRest });
+    this.#runs.post({ type: 'rest', isAllowed: this.time.mayRest, isAwaited: this.time.isAwaited });
   }
 
   #sendRate(): void {

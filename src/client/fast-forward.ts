@@ -1,30 +1,30 @@
 import { signal } from '@preact/signals-core';
 import type { View } from '../lab/index.ts';
-import { unsettled } from '../lessons/run/waiting.ts';
+import { unsettled } from '../lab/view/settling.ts';
 import { second } from '../lab/time.ts';
 import type { LabController } from './controller.ts';
 import type { Micros } from './phase.ts';
 import type { LabRun } from './run.ts';
 
-/** Fast-forwarding ends when the cluster has been neither busy nor changing for `quietTime`, or at the limit. */
+/** The cluster has settled once it has been neither busy nor changing for `quietTime`. No skip is longer than `limit`. */
 const [quietTime, limit] = [2 * second, 120 * second];
 /** The page does not offer to skip a shorter wait. */
 const longWait = 3 * second;
 
-/** For a restart policy's delay, or for a `sleep` in a terminal. */
-const isWaiting = ({ containers, terminals }: View): boolean =>
-  Object.values(containers).some(({ state }) => state === 'restarting') ||
-  Object.values(terminals).some(({ running, backgroundJobs = [] }) =>
-    [running, ...backgroundJobs].some((command) => command.startsWith('sleep ')),
-  );
+const isBusy = (view: View): boolean =>
+  unsettled(view) || Object.values(view.containers).some(({ state }) => state === 'restarting');
 
-/** Runs time fast until the cluster has finished its work, and any `sleep` is over. */
+/**
+ * Runs time fast until a wait is over and the cluster has settled. A busy cluster is such a wait. A quiet one waits for
+ * whatever happens next, such as the end of a `sleep`.
+ */
 export class FastForward {
   /** The cluster has been busy for a while, so the learner can only wait. */
   readonly isWorthIt = signal(false);
   readonly #lab: LabController;
   readonly #onEnd: (hasSettled: boolean) => void;
-  #began: Micros = 0;
+  /** The latest skip: when it began, and whether there has been anything to wait for. */
+  #skip = { began: 0, hasWaited: false };
 
   constructor(lab: LabController, onEnd: (hasSettled: boolean) => void) {
     this.#lab = lab;
@@ -34,26 +34,34 @@ export class FastForward {
 
   toggle(): void {
     const { time, run, isReady } = this.#lab;
-    this.#began = run?.now ?? 0;
+    this.#skip = { began: run?.now ?? 0, hasWaited: false };
     time.setFastForwarding(isReady && !time.isFastForwarding);
   }
 
   #follow(run: LabRun): void {
     const { time } = this.#lab;
     this.isWorthIt.value = false;
-    /** `since`: when the cluster became busy, or when it last changed. */
-    let last: { since: Micros; isBusy: boolean; swarm: View['swarm'] } | undefined;
+    let [last, changedAt] = [run.view, run.now];
+    let busySince: Micros | undefined;
+    const noteChange = (at: Micros): void => {
+      changedAt = at;
+      // An earlier change comes from the command that was just entered, which may be the start of the wait.
+      this.#skip.hasWaited ||= at >= this.#skip.began + quietTime;
+    };
+    run.on('message', (message) => message.type === 'command.done' && noteChange(message.at));
     run.on('view', (view) => {
       if (this.#lab.isReplaying) return;
-      const [{ now }, { swarm }, isBusy] = [view.clock, view, unsettled(view) || isWaiting(view)];
-      const since = last && last.isBusy === isBusy && (isBusy || last.swarm === swarm) ? last.since : now;
-      last = { since, isBusy, swarm };
-      // Containers often sleep, so a countdown alone is no reason to offer this.
-      this.isWorthIt.value = isBusy && now - since >= longWait;
-      const hasSettled = !isBusy && !run.isCountingDown && now - Math.max(since, this.#began) >= quietTime;
-      if (!time.isFastForwarding || (!hasSettled && now - this.#began < limit)) return;
+      const { now } = view.clock;
+      busySince = isBusy(view) ? (busySince ?? now) : undefined;
+      if (busySince !== undefined || view.swarm !== last?.swarm || view.containers !== last?.containers)
+        noteChange(now);
+      last = view;
+      this.isWorthIt.value = now - (busySince ?? now) >= longWait;
+      this.#skip.hasWaited ||= busySince !== undefined;
+      const isQuiet = now - changedAt >= quietTime;
+      if (!time.isFastForwarding || !((isQuiet && this.#skip.hasWaited) || now - this.#skip.began >= limit)) return;
       time.setFastForwarding(false);
-      this.#onEnd(hasSettled);
+      this.#onEnd(isQuiet);
     });
   }
 }

@@ -64,8 +64,6 @@ export class LabRun {
   now: Micros;
   /** The number of events that the emulator has run, which measures the work of a replay. */
   events = 0;
-  /** Whether a program is waiting for a time, as of the latest report of the clock. */
-  isCountingDown = false;
   /** What the emulator last said it was working for. */
   suspect: Suspect | undefined;
   /** Whether the learner has done anything that is worth saving. */
@@ -244,10 +242,9 @@ export class LabRun {
     this.emit('view', view);
   }
 
-  #tick({ now, events, rate, isResting, isCountingDown }: Extract<FromLab, { type: 'clock' }>): void {
+  #tick({ now, events, rate, isResting }: Extract<FromLab, { type: 'clock' }>): void {
     this.now = Math.max(this.now, now);
     this.events = events;
-    this.isCountingDown = isCountingDown ?? false;
     this.#isStopped = rate === 0 && !isResting;
     const { view } = this;
     // Some checks measure time, so they need a new view even when nothing else changes.

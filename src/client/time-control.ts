@@ -2,8 +2,8 @@ import { signal } from '@preact/signals-core';
 
 const fastForwardRate = 100;
 
-/** Why the clock mustn't rest. `page`: it doesn't show rests, or times the learner; `step`: a check is waiting. */
-type ReasonToRun = 'page' | 'step' | 'learner';
+/** Why the clock mustn't rest. `page`: it doesn't show rests, or times the learner; `learner`: they've asked for it. */
+type ReasonToRun = 'page' | 'learner';
 
 /** How fast the learner wants time to pass in the lab. */
 export class TimeControl {
@@ -11,6 +11,7 @@ export class TimeControl {
   readonly #isPaused = signal(false);
   readonly #isFastForwarding = signal(false);
   #isHidden = false;
+  #isAwaited = false;
   readonly #reasonsToRun = new Set<ReasonToRun>(['page']);
   readonly #onChange: () => void;
   readonly #onRestChange: () => void;
@@ -43,7 +44,7 @@ export class TimeControl {
     return this.#isPaused.peek() || this.#isHidden ? 0 : this.#speed.peek();
   }
 
-  /** Whether time may stop while nothing happens. All time that passes has to be replayed, for every test and reload. */
+  /** Whether time may stop while the learner does nothing. All time that passes has to be replayed, for every test and reload. */
   get mayRest(): boolean {
     return this.#reasonsToRun.size === 0;
   }
@@ -52,6 +53,17 @@ export class TimeControl {
     const before = this.mayRest;
     this.#reasonsToRun[applies ? 'add' : 'delete'](reason);
     if (this.mayRest !== before) this.#onRestChange();
+  }
+
+  /** Whether a check is waiting for time to pass, which postpones a rest. */
+  get isAwaited(): boolean {
+    return this.#isAwaited;
+  }
+
+  setAwaited(isAwaited: boolean): void {
+    if (isAwaited === this.#isAwaited) return;
+    this.#isAwaited = isAwaited;
+    this.#onRestChange();
   }
 
   /** Sets the speed, and lets time run. */

@@ -121,7 +121,7 @@ export class Lab {
    */
   digest(): string {
     const known = (key: string, value: unknown) =>
-      /^(otherSwarms|hostPorts|abandonedRequests|createdWith|advertisedAddress|ignoresInput|backgroundJobs|sentBy|storefront|fingerprint|firingAlerts)$/.test(
+      /^(otherSwarms|hostPorts|abandonedRequests|createdWith|advertisedAddress|ignoresInput|sentBy|storefront|fingerprint|firingAlerts)$/.test(
         key,
       )
         ? undefined

@@ -315,8 +315,11 @@ export type ToLab =
    * traffic don't restart it. Above rate 1, such a command runs as fast as possible.
    */
   | { type: 'rate'; rate: number; stopAfterExec?: boolean }
-  /** Whether this run's clock stops while nothing is happening: see `Quiet`. At first it doesn't. */
-  | { type: 'rest'; isAllowed: boolean }
+  /**
+   * Whether this run's clock may rest: see `RestRule`. At first it may not. `isAwaited`: a check is waiting for time to
+   * pass, which postpones a rest.
+   */
+  | { type: 'rest'; isAllowed: boolean; isAwaited?: boolean }
   /**
    * How many characters of terminal output the page has taken in, over all runs. From the first such message on, a live
    * lab waits while the page is far behind.
@@ -428,18 +431,9 @@ export type FromLab =
   | { type: 'script'; script: Script }
   /**
    * The virtual time and its rate, and the number of events so far. Sent at most once a frame. With `download`, time stands
-   * still and inputs wait, whatever the rate. A lab that `isResting` has the rate 0 until its next input. One
-   * that `isCountingDown` has a program that is waiting for a time, which the view doesn't show.
+   * still and inputs wait, whatever the rate. A lab that `isResting` has the rate 0 until its next input.
    */
-  | {
-      type: 'clock';
-      now: Micros;
-      rate: number;
-      events: number;
-      download?: DownloadDelay;
-      isResting?: true;
-      isCountingDown?: true;
-    }
+  | { type: 'clock'; now: Micros; rate: number; events: number; download?: DownloadDelay; isResting?: true }
   /** `missing`: the worker could not be fetched. Otherwise the emulator stopped with an error. */
   | { type: 'failed'; message: string; missing?: true; run?: number };
 

@@ -12,7 +12,7 @@ import { hostAt } from '../../lessons/model/places.ts';
 import type { Lesson, ShellCommand, ShownBlock, Step } from '../../lessons/model/schema.ts';
 import type { StepLabs } from '../../lessons/run/checkpoints.ts';
 import type { LabWork, LocalLab } from '../../lessons/run/local-lab.ts';
-import { unsettled } from '../../lessons/run/waiting.ts';
+import { unsettled } from '../../lab/view/settling.ts';
 import { solve } from '../../lessons/run/walkthrough.ts';
 import { second } from '../../lab/time.ts';
 

@@ -12,7 +12,6 @@ import type {
 } from 'unbash';
 import type { Co } from '../sim/index.ts';
 import { condition } from './condition.ts';
-import { isEndless } from './endless.ts';
 import { calculate, expandPattern, expandText, expandWords } from './expand.ts';
 import { Leave, ShellError } from './flow.ts';
 import { runInForeground } from './foreground.ts';
@@ -94,8 +93,6 @@ function* forArithmetic(sh: Shell, node: ArithmeticFor, io: Io): Co<number> {
 }
 
 function* loop(sh: Shell, node: While, io: Io): Co<number> {
-  // This is never reset, so it isn't set in an interactive shell, which goes on after Ctrl-C.
-  sh.self.isRepeating ||= !sh.interactive && isEndless(sh, node);
   let status = 0;
   for (;;) {
     yield* sh.self.charge(20);

@@ -268,12 +268,12 @@ class HostClock extends Clock {
     this.#lab.soon(work);
   }
 
-  override after(delay: Micros, work: () => void, isCountdown?: boolean): Cancel {
-    return this.#lab.after(delay, work, isCountdown);
+  override after(delay: Micros, work: () => void): Cancel {
+    return this.#lab.after(delay, work);
   }
 
-  override at(time: Micros, work: () => void, isCountdown?: boolean): Cancel {
-    return this.#lab.at(time - this.skew, work, isCountdown);
+  override at(time: Micros, work: () => void): Cancel {
+    return this.#lab.at(time - this.skew, work);
   }
 
   override hold(hold: Hold): void {

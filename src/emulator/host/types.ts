@@ -144,8 +144,6 @@ export interface Process {
   readonly user: User;
   /** The permission bits that its new files don't get. Children inherit it. */
   umask: number;
-  /** Whether it's in an endless loop, so that none of its sleeps is a countdown. Children inherit it. */
-  isRepeating: boolean;
   /** The limits that `ulimit` has set, which replace those of its space. Children inherit them. */
   limits: Space['limits'];
   /** The files of the process's space, with its user's rights. */
@@ -198,7 +196,7 @@ export interface Process {
   /** Whether a signal has another disposition than `default`. */
   handles: (signal: Signal) => boolean;
 
-  sleep: (span: Micros, isCountdown?: boolean) => Co<void>;
+  sleep: (span: Micros) => Co<void>;
   /** Adds computing time; waits once it adds up to a millisecond, so that an endless loop advances the clock. */
   charge: (span: Micros) => Co<void>;
   /** Adds computing time, which the next `charge` waits for. */

@@ -7,8 +7,6 @@ export type Cancel = () => void;
 
 interface Timer {
   at: Micros;
-  readonly setAt: Micros;
-  readonly isCountdown: boolean;
   seq: number;
   run: (() => void) | undefined;
 }
@@ -37,8 +35,6 @@ export class Clock {
     onResume?: (value: object | undefined) => void;
   };
   readonly budget: Budget;
-  /** When the latest countdown ran out. */
-  lastCountdown: Micros = -Infinity;
   #now: Micros;
   #seq = 0;
   /** The ends of the queue of `soon` work. */
@@ -80,27 +76,16 @@ export class Clock {
     this.#lastReady = ready;
   }
 
-  /**
-   * Runs `work` after `delay` microseconds (fractions are rounded up, negative counts as 0).
-   * @param isCountdown marks a round of a loop that leads up to something, as when a health check is failing. A page's
-   * clock doesn't rest meanwhile
-   */
-  after(delay: Micros, work: () => void, isCountdown = false): Cancel {
-    return this.at(this.#now + Math.max(0, Math.ceil(delay)), work, isCountdown);
+  /** Runs `work` after `delay` microseconds (fractions are rounded up, negative counts as 0). */
+  after(delay: Micros, work: () => void): Cancel {
+    return this.at(this.#now + Math.max(0, Math.ceil(delay)), work);
   }
 
   /** Runs `work` at an instant; one in the past counts as now. */
-  at(time: Micros, work: () => void, isCountdown = false): Cancel {
+  at(time: Micros, work: () => void): Cancel {
     // Work scheduled at NaN would never run, and would block all work after it.
     if (Number.isNaN(time)) throw new RangeError('work scheduled at NaN');
-    const setAt = this.#now;
-    const timer: Timer = {
-      at: Math.max(time, setAt),
-      setAt,
-      isCountdown,
-      seq: this.#seq++,
-      run: this.trace?.bind(work) ?? work,
-    };
+    const timer: Timer = { at: Math.max(time, this.#now), seq: this.#seq++, run: this.trace?.bind(work) ?? work };
     push(this.#timers, timer);
     return () => {
       timer.run = undefined;
@@ -112,11 +97,6 @@ export class Clock {
     if (this.#firstReady) return this.#now;
     while (this.#timers[0] && !this.#timers[0].run) pop(this.#timers);
     return this.#timers[0]?.at;
-  }
-
-  /** The timers that will fire up to an instant, unless they're cancelled. */
-  timersDueBy(time: Micros): Pick<Timer, 'setAt' | 'isCountdown'>[] {
-    return this.#timers.filter(({ at, run }) => run && at <= time);
   }
 
   /** Runs one piece of work due at or before `limit`. False: nothing is due, or a hold is open. */
@@ -134,7 +114,6 @@ export class Clock {
     }
     const timer = pop(this.#timers) as Timer;
     this.#now = timer.at;
-    if (timer.isCountdown) this.lastCountdown = timer.at;
     timer.run?.();
     return true;
   }

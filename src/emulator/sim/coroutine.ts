@@ -31,8 +31,8 @@ export function* wait<T>(start: Wait<T>): Co<T> {
 }
 
 /** Waits for a span of virtual time. */
-export function* sleep(clock: Clock, span: Micros, isCountdown = false): Co<void> {
-  yield (resume) => clock.after(span, resume.value as () => void, isCountdown);
+export function* sleep(clock: Clock, span: Micros): Co<void> {
+  yield (resume) => clock.after(span, resume.value as () => void);
 }
 
 /** Runs a coroutine for at most `limit`. After that it is killed, and the result is what `late` returns or throws. */

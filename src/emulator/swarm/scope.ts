@@ -29,12 +29,12 @@ export class Scope {
   }
 
   /** Runs `work` after a delay, unless the scope has ended by then. */
-  after(delay: Micros, work: () => void, isCountdown?: boolean): Cancel {
+  after(delay: Micros, work: () => void): Cancel {
     const fire = (): void => {
       release();
       work();
     };
-    const release = this.adopt(this.clock.after(delay, fire, isCountdown));
+    const release = this.adopt(this.clock.after(delay, fire));
     return release;
   }
 

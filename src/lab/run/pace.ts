@@ -153,7 +153,7 @@ export class Pace {
   #stopped = false;
   /** Time waits for an input, because it has passed `idleLimit` without one, or because it rests. */
   #idle = false;
-  #isQuiet: (() => boolean) | undefined;
+  #isRestDue: (() => boolean) | undefined;
   #isBlocked = false;
   /** The timer of the next slice: there is never more than one. */
   #timer: ReturnType<typeof setTimeout> | undefined;
@@ -214,8 +214,8 @@ export class Pace {
    * Lets time rest until the next input or rate, whenever a condition holds. That only applies at rate 1, since someone
    * who has chosen another wants time to pass.
    */
-  restWhen(isQuiet: (() => boolean) | undefined): void {
-    this.#isQuiet = isQuiet;
+  restWhen(isDue: (() => boolean) | undefined): void {
+    this.#isRestDue = isDue;
     if (this.isResting) this.wake();
   }
 
@@ -320,7 +320,7 @@ export class Pace {
       this.#lastInput = this.#lab.now;
       this.#tie();
     } else if (came === 'reached')
-      this.#idle = this.#lab.now >= this.#end() || (this.#rate === 1 && !!this.#isQuiet?.());
+      this.#idle = this.#lab.now >= this.#end() || (this.#rate === 1 && !!this.#isRestDue?.());
     this.#working = false;
     const isOnItsWay = this.#goal !== undefined || (this.isRushing && came !== 'reached');
     if (!isOnItsWay || began - this.#report.at > this.#report.pause) {

@@ -1,8 +1,8 @@
 import type { Micros } from '../../emulator/sim/index.ts';
 import type { Lab } from '../lab.ts';
 import { Pace } from './pace.ts';
-import { Quiet } from './quiet.ts';
 import type { FromLab } from '../port.ts';
+import { RestRule } from './rest-rule.ts';
 
 /**
  * The most that is kept of what a lab has told, in characters of its terminals. A line of the script, which the lab has
@@ -25,7 +25,7 @@ export class Run {
   readonly pace: Pace;
   /** Moments at which the lab told something, in order, at least 20 events apart. */
   readonly way: Place[] = [];
-  readonly #quiet: Quiet;
+  readonly #rest: RestRule;
   readonly #view;
   #told: FromLab[] = [];
   #sent = 0;
@@ -38,7 +38,7 @@ export class Run {
   constructor(lab: Lab, onWorked: (run: Run) => void, onError: (run: Run, error: unknown) => void) {
     this.lab = lab;
     this.#view = lab.view();
-    this.#quiet = new Quiet(lab);
+    this.#rest = new RestRule(lab);
     lab.output.subscribe((message) => this.#add(message));
     this.pace = new Pace(
       lab,
@@ -47,9 +47,17 @@ export class Run {
     );
   }
 
-  allowRests(isAllowed: boolean): void {
-    this.#quiet.stir();
-    this.pace.restWhen(isAllowed ? () => this.#quiet.isQuiet() : undefined);
+  /** @param isAwaited whether a check is waiting for time to pass */
+  allowRests(isAllowed: boolean, isAwaited = false): void {
+    this.#rest.isAwaited = isAwaited;
+    this.#rest.renew();
+    this.pace.restWhen(isAllowed ? () => this.#rest.isDue() : undefined);
+  }
+
+  /** Someone who sets the rate wants time to pass, so it counts as an input. */
+  setRate(rate: number): void {
+    this.#rest.renew();
+    this.pace.setRate(rate);
   }
 
   #add(message: FromLab): void {
@@ -79,12 +87,6 @@ export class Run {
     for (const message of told) send(message);
     const { now, rate, download, isResting } = this.pace;
     const { steps: events } = this.lab.cluster.clock;
-    const { isCountingDown } = this.#quiet;
-    const notes = {
-      ...(download && { download }),
-      ...(isResting && { isResting }),
-      ...(isCountingDown && { isCountingDown }),
-    };
-    send({ type: 'clock', now, rate, events, ...notes });
+    send({ type: 'clock', now, rate, events, ...(download && { download }), ...(isResting && { isResting }) });
   }
 }

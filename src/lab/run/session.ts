@@ -123,11 +123,11 @@ export class LabSession {
       case 'rate':
         this.#stopsAfterExec = message.stopAfterExec ?? false;
         this.#updateRush();
-        this.#run?.pace.setRate(message.rate);
+        this.#run?.setRate(message.rate);
         this.#flush();
         return;
       case 'rest':
-        this.#run?.allowRests(message.isAllowed);
+        this.#run?.allowRests(message.isAllowed, message.isAwaited);
         this.#flush();
         return;
       case 'output.shown':

@@ -176,17 +176,7 @@ const areAlike = ([name, a]: NamedView, [otherName, b]: NamedView): boolean =>
   a.host === b.host &&
   a.running === b.running &&
   a.idle === b.idle &&
-  a.ignoresInput === b.ignoresInput &&
-  a.backgroundJobs?.join('\n') === b.backgroundJobs?.join('\n');
-
-const inBackground = ({ host, master: { terminal }, shell }: Session): Process[] =>
-  [...host.root.processes.values()].filter(
-    (each) =>
-      each.terminal === terminal &&
-      each.state !== 'T' &&
-      each.pgid !== terminal.foreground &&
-      each.pgid !== shell?.pgid,
-  );
+  a.ignoresInput === b.ignoresInput;
 
 /** The open terminals of a lab. */
 export class Terminals {
@@ -251,27 +241,15 @@ export class Terminals {
     }
   }
 
-  /** Whether a job is running in the background of a terminal. */
-  get hasJobs(): boolean {
-    return [...this.#sessions.values()].some((session) => inBackground(session).length > 0);
-  }
-
   /** It's the same object until a terminal changes. */
   view(): Record<string, TerminalView> {
     const views: NamedView[] = [];
-    for (const [name, session] of this.#sessions) {
-      const { host, master, shell } = session;
+    for (const [name, { host, master, shell }] of this.#sessions) {
       const front = [...host.root.processes.values()].find(({ pgid }) => pgid === master.terminal.foreground);
       const idle = shell !== undefined && front === shell;
       const ignoresInput = front !== undefined && !idle && !master.hasReader;
       const running = (front ?? shell)?.argv.join(' ') ?? '';
-      const backgroundJobs = inBackground(session).flatMap(({ pid, pgid, argv }) =>
-        pid === pgid ? argv.join(' ') : [],
-      );
-      views.push([
-        name,
-        { host: host.name, running, idle, ignoresInput, ...(backgroundJobs.length > 0 && { backgroundJobs }) },
-      ]);
+      views.push([name, { host: host.name, running, idle, ignoresInput }]);
     }
     return this.#view.of(views);
   }

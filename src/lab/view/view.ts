@@ -60,8 +60,6 @@ export interface TerminalView {
   readonly idle: boolean;
   /** Whether a command is running, and nothing reads what is typed. */
   readonly ignoresInput: boolean;
-  /** The first command of each job that is running in the background. Absent if there is none. */
-  readonly backgroundJobs?: readonly string[];
 }
 
 export interface HostView {

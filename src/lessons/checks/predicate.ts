@@ -55,7 +55,7 @@ export interface Predicate {
   readonly promisedIn?: string;
   /** It guards against a rare mistake, so the page only lists it while it's what keeps the step unsolved. */
   readonly isQuiet?: true;
-  /** Time alone can make it hold, so the lab's clock doesn't rest until it does. */
+  /** Time alone can make it hold, so it postpones a rest of the lab's clock. */
   readonly measuresTime?: true;
   /** The version of its step's checks that added it: see `model/step-versions.ts`. */
   readonly since?: number;

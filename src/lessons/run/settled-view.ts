@@ -1,6 +1,6 @@
 import type { NodeView, ServiceView, TaskView, View } from '../../lab/index.ts';
 import { minute } from '../../lab/time.ts';
-import { inProgress, settledState } from './waiting.ts';
+import { inProgress, settledState } from '../../lab/view/settling.ts';
 
 /**
  * The view after the cluster has finished, without further input, what is in progress: tasks run, updates are complete,

@@ -5,6 +5,7 @@ import { CommandQueue } from './terminal/command-queue.ts';
 import { LabController } from '../../client/controller.ts';
 import type { LabOptions } from '../../client/lab-options.ts';
 import { FastForward } from '../../client/fast-forward.ts';
+import { LastRest } from '../../client/last-rest.ts';
 import { LessonRunner, type FirstStep } from '../../client/lesson-runner.ts';
 import { whenCodeIsMissing } from '../../client/missing-code.ts';
 import { sendMissingVisitors } from '../../client/missing-visitors.ts';
@@ -83,6 +84,7 @@ export class LabPage {
   readonly commands: CommandQueue;
   readonly timeline: Timeline;
   readonly fastForward: FastForward;
+  readonly lastRest: LastRest;
   readonly lesson: LessonRunner | undefined;
   readonly challenge: ChallengeAttempt | undefined;
   /** Only in a project. */
@@ -145,6 +147,7 @@ export class LabPage {
       );
     this.announcer = new Announcer(lab, this.lesson, t, () => Boolean(this.layout.mapCover.peek()));
     this.fastForward = new FastForward(lab, (settled) => this.announcer.say(settled ? t().settled : t().notSettled));
+    this.lastRest = new LastRest(lab);
     this.transcript = new Transcript(lab, this.terminals);
     // The map must not lag behind what the terminal says.
     this.transcript.onCommand(() => this.drawn.drawNow());

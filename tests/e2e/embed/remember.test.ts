@@ -107,7 +107,6 @@ test("tabs that were opened earlier keep another tab's work", async ({ page, con
 
   // Time passes in the older tab, which isn't work.
   const left = await stored(page);
-  await older.frame.getByRole('button', { name: /Keep running/ }).click(labTime);
   await page.evaluate(
     () => new Promise((resolve) => document.querySelector('swarm-lab')!.addEventListener('state', resolve)),
   );

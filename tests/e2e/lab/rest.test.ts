@@ -4,11 +4,11 @@ import { violations } from '../../support/axe.ts';
 import { test } from '../fixtures.ts';
 import { HostTerminal } from '../host-terminal.ts';
 
-/** Lets a minute pass on the lab's clock, and waits until it has either moved on or come to rest. */
-async function waitAMinute(page: Page): Promise<void> {
+/** Lets an hour and a half pass on the lab's clock, and waits until it has either moved on or come to rest. */
+async function spendBudget(page: Page): Promise<void> {
   const until = await page.evaluate(() => {
     const { lab } = document.labPage!;
-    const time = lab.run!.now + 60_000_000;
+    const time = lab.run!.now + 5_400_000_000;
     lab.advanceTo(time);
     return time;
   });
@@ -18,27 +18,34 @@ async function waitAMinute(page: Page): Promise<void> {
   }, until);
 }
 
-test('a settled lab rests until the next key, unless the learner keeps it running', async ({ page }) => {
+test('a lab rests until the next key and then says for how long, unless the learner keeps it running', async ({
+  page,
+}) => {
   await page.goto('/en/service-modes/');
   const terminal = new HostTerminal(page, 'swarm-manager');
   await terminal.expectPrompt();
   const sign = page.getByRole('button', { name: en.resting });
-  // The step's checks may keep the clock running for a moment, and say so only after the first minute.
   const letRest = async (): Promise<void> => {
-    await waitAMinute(page);
-    await expect.poll(() => waitAMinute(page).then(() => sign.isVisible())).toBe(true);
+    await spendBudget(page);
+    await expect(sign).toBeVisible();
   };
-  await letRest();
-  expect(await violations(page, { within: '.resting' })).toEqual([]);
-
-  expect(await terminal.output('echo awake')).toContain('awake');
-  await expect(sign).toHaveCount(0);
   const box = await page.locator('.screens').boundingBox();
   await letRest();
   expect(await page.locator('.screens').boundingBox()).toEqual(box);
+  expect(await violations(page, { within: '.resting' })).toEqual([]);
+
+  await page.clock.setFixedTime(Date.now() + 10 * 60_000);
+  expect(await terminal.output('echo awake')).toContain('awake');
+  await expect(sign).toHaveCount(0);
+  const notice = page.getByText('The clock rested for 10 minutes.');
+  await expect(notice).toBeVisible();
+  await terminal.output('echo again');
+  await expect(notice).toHaveCount(0);
+
+  await letRest();
   await expect(sign.getByText(en.keepRunning)).toBeInViewport({ ratio: 1 });
   await sign.press('Enter');
   await expect(page.locator('.screens :focus')).toBeAttached();
-  await waitAMinute(page);
+  await spendBudget(page);
   await expect(sign).toHaveCount(0);
 });

@@ -15,18 +15,22 @@ const lesson: Lesson = {
   steps: [{ id: 'wait', title: text, goal: text, hint: text, solution: [], checks: [] }],
 };
 
-test.each(['sleep 30 &', 'docker run -d alpine sleep 30', 'docker run -d --restart on-failure:9 alpine false'])(
-  'fast-forward waits for %s',
-  async (command) => {
-    const page = new Page(lesson);
-    await page.reaches('wait');
-    await page.types(`echo "[$((1))]"; ${command}`, '[1]');
-    const began = page.lab.run!.now;
-    const hasSettled = await new Promise((resolve) => new FastForward(page.lab, resolve).toggle());
-    expect(hasSettled).toBe(true);
-    expect(page.lab.run!.now - began).toBeGreaterThan(25 * second);
-  },
-);
+test.each([
+  ['sleep 30', 60],
+  ['sleep 30 &', 150],
+  ['sleep 30 && docker run alpine true &', 60],
+  ['docker run -d alpine sleep 30', 60],
+  ['docker run -d --restart on-failure:9 alpine false', 90],
+])('fast-forward waits for %s', async (command, atMost) => {
+  const page = new Page(lesson);
+  await page.reaches('wait');
+  await page.types(`echo "[$((1))]"; ${command}`, '[1]');
+  const began = page.lab.run!.now;
+  const hasSettled = await new Promise((resolve) => new FastForward(page.lab, resolve).toggle());
+  expect(hasSettled).toBe(true);
+  expect(page.lab.run!.now - began).toBeGreaterThan(25 * second);
+  expect(page.lab.run!.now - began).toBeLessThan(atMost * second);
+});
 
 test("a job's output is in the transcript when it comes, and is no part of what is typed around it", async () => {
   const page = new Page(lesson);

@@ -1,154 +1,184 @@
-import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
-import { minute, second } from '../../../src/emulator/sim/index.ts';
-import { advanceTo, createLab, headerOf, runCommand, type FromLab, type Lab } from '../../../src/lab/index.ts';
+import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { hour, minute, second } from '../../../src/emulator/sim/index.ts';
+import { advanceTo, createLab, headerOf, runCommand, type FromLab } from '../../../src/lab/index.ts';
 import { openLocalLab } from '../../../src/lab/run/local-port.ts';
-import { Quiet } from '../../../src/lab/run/quiet.ts';
+import { RestRule } from '../../../src/lab/run/rest-rule.ts';
 import { starts } from '../../../src/lessons/model/starts.ts';
 
 const host = 'swarm-manager';
 
-/** Lets time pass until the lab is quiet, for at most 20 minutes. */
-async function secondsUntilQuiet(lab: Lab, quiet: Quiet): Promise<number> {
-  const began = lab.now;
-  // A page asks after every event too, as between two of a loop's sleeps.
-  while (!quiet.isQuiet() && lab.now < began + 20 * minute)
-    await advanceTo(lab, Math.min(lab.cluster.clock.next() ?? Infinity, lab.now + second));
-  return (lab.now - began) / second;
-}
-
-async function quietAfter(command: string): Promise<{ lab: Lab; quiet: Quiet; seconds: number }> {
+/** A learner at a page's lab, whose clock stops when the rule says so. */
+async function learner({ hasVisitors = false } = {}) {
   const lab = createLab(headerOf(starts.S3, 'rest'));
-  const quiet = new Quiet(lab);
-  expect(await runCommand(lab, host, command)).toMatchObject({ exit: 0 });
-  return { lab, quiet, seconds: await secondsUntilQuiet(lab, quiet) };
+  const rule = new RestRule(lab);
+  const run = async (command: string): Promise<string> => {
+    const { stdout, stderr } = await runCommand(lab, host, command);
+    return stdout + stderr;
+  };
+  /** Resolves to the seconds that have passed in the lab. */
+  const wait = async (span: number): Promise<number> => {
+    const began = lab.now;
+    while (lab.now < began + span && !rule.isDue()) await advanceTo(lab, lab.now + second);
+    return (lab.now - began) / second;
+  };
+  const type = async (line: string): Promise<void> => {
+    lab.input({ type: 'terminal.open', terminal: 'one', host, cols: 80, rows: 24 });
+    await advanceTo(lab, lab.now + second);
+    lab.input({ type: 'terminal.input', terminal: 'one', data: `${line}\r` });
+  };
+  if (hasVisitors) {
+    await run('docker service create --name web --replicas 3 -p 80:80 nginx');
+    lab.input({ type: 'visitors', port: 80 });
+  }
+  return { lab, rule, run, wait, type };
 }
 
-const containerOf = (lab: Lab) => Object.values(lab.view().containers)[0]!;
+describe('without visitors, waiting works', () => {
+  test.each([
+    ['ping docker.com', 45, 45],
+    [`sh -c 'while true; do date; sleep 5; done'`, 120, 24],
+  ])('for the logs of %s', async (program, seconds, lines) => {
+    const { run, wait } = await learner();
+    await run(`docker service create -d --name talker alpine ${program}`);
+    await wait(seconds * second);
+    expect(Number(await run('docker service logs talker | wc -l'))).toBeCloseTo(lines, -1);
+  });
 
-test('a swarm with running services is quiet within a quarter of a minute', async () => {
-  expect((await quietAfter('docker service create --replicas 3 -p 80:80 nginx')).seconds).toBeLessThanOrEqual(15);
+  test('for filters by age', async () => {
+    const { run, wait } = await learner();
+    await run('docker run alpine true; docker run -d --name once alpine sh -c "echo old; sleep 1d"');
+    await wait(45 * second);
+    expect(await run('docker container prune -f --filter until=30s')).toContain('Deleted Containers');
+    await wait(2 * minute);
+    expect(await run('docker logs --since 1m once')).toBe('');
+  });
+
+  test('for a service that uses up its attempts', async () => {
+    const { lab, run, wait } = await learner();
+    await run('docker service create -d --replicas 3 --restart-max-attempts 20 alpine false');
+    await wait(4 * minute);
+    expect(Object.values(lab.view().swarm!.tasks).filter(({ state }) => state !== 'failed')).toEqual([]);
+  });
+
+  test('until the budget is spent, which a crash loop does sooner than an idle swarm', async () => {
+    const { run, wait } = await learner();
+    expect(await wait(2 * hour)).toBeGreaterThan(45 * 60);
+    await run('docker service create -d --replicas 3 alpine false');
+    expect(await wait(hour)).toBeLessThan(10 * 60);
+  });
 });
 
-test('a container gets to the end of its sleep, unless that is hours away', async () => {
-  expect(containerOf((await quietAfter('docker run -d alpine sleep 300')).lab).state).toBe('exited');
-  expect((await quietAfter('docker run -d alpine sleep 1d')).seconds).toBeLessThanOrEqual(15);
+describe('with visitors, the clock', () => {
+  test('rests within a minute, even beside a crash loop', async () => {
+    const { run, wait } = await learner({ hasVisitors: true });
+    expect(await wait(hour)).toBeLessThan(60);
+    await run('docker service create -d --replicas 3 alpine false');
+    expect(await wait(hour)).toBeLessThan(60);
+  });
+
+  test('runs to the end of an update, even beside a crash loop', { tags: 'slow' }, async () => {
+    const { run, wait } = await learner({ hasVisitors: true });
+    await run('docker service create -d --name bad alpine false');
+    await run('docker service create --name worker --replicas 12 alpine sleep 1d');
+    await run('docker service update -d --force worker');
+    await wait(hour);
+    expect(await run('docker service inspect -f {{.UpdateStatus.State}} worker')).toBe('completed\n');
+  });
+
+  test("doesn't wait for an update that is stuck", async () => {
+    const { run, wait } = await learner({ hasVisitors: true });
+    await run('docker service update -d --constraint-add node.labels.none==1 web');
+    expect(await wait(hour)).toBeLessThan(60);
+  });
+
+  test("waits for a lost node's tasks to be replaced, however slowly they start", { tags: 'slow' }, async () => {
+    const { lab, run, wait } = await learner({ hasVisitors: true });
+    await run('docker service create --name slow --replicas 3 --health-cmd true --health-interval 50s nginx');
+    lab.input({ type: 'power', host: 'swarm-worker1', on: false });
+    await wait(hour);
+    expect(await run('docker service ps -f desired-state=running --format {{.CurrentState}} slow')).toMatch(
+      /^(Running .*\n){3}$/,
+    );
+  });
+
+  test.each([
+    ['sleep 1d', true],
+    ['ssh swarm-worker1 sleep 1d', true],
+    ['watch hostname', true],
+    ['ssh swarm-worker1;sleep 1d', true],
+    ['ssh swarm-worker1;hostname', false],
+    ['sleep 1d &', false],
+  ])('keeps running for `%s` in a terminal: %s', async (command, keepsRunning) => {
+    const { type, wait } = await learner({ hasVisitors: true });
+    for (const line of command.split(';')) await type(line);
+    expect((await wait(minute)) === 60).toBe(keepsRunning);
+  });
 });
 
-test.each([
-  `alpine sh -c 'for i in 1 2 3 4 5 6; do sleep 5; done; exit 1'`,
-  `alpine sh -c 'while true; do sleep 5; test "$SECONDS" -gt 30 && break; done'`,
-  `alpine sh -ec 'while true; do sleep 5; i=$((i + 1)); test $i -lt 6; done'`,
-  `alpine sh -c 'check() { test "$SECONDS" -gt 30 && exit; }; while :; do sleep 5; check; done'`,
-  `alpine sh -ec 'while true; do sleep 5; echo >> /count; test $(wc -l < /count) -lt 6; done'`,
-  `python python -c 'import time\nfor i in range(6): time.sleep(5)'`,
-  'alpine ping -c 30 127.0.0.1',
-  'curlimages/curl --retry 5 --retry-connrefused 127.0.0.1:1',
-])('a loop gets to its end: %s', async (program) => {
-  expect(containerOf((await quietAfter(`docker run -d ${program}`)).lab).state).toBe('exited');
-});
-
-test.each([
-  'while sleep 60; do ROUND; done',
-  'while true; do sleep 60; ROUND; done',
-  'until false; do sleep 60; ROUND; done',
-])('an endless loop gets one round, after which it is routine: %s', async (loop) => {
-  const script = loop.replace('ROUND', 'touch /logs/$SECONDS');
-  const { lab, seconds } = await quietAfter(`docker run -d -v logs:/logs alpine sh -c '${script}'`);
-  expect(lab.view().hosts[host]!.volumeFiles).toEqual({ 'logs/60': '' });
-  expect(seconds).toBeLessThan(70);
-});
-
-test('a service that keeps crashing is routine after a minute or so, and again after each command', async () => {
-  const { lab, quiet, seconds } = await quietAfter('docker service create -d --replicas 3 alpine false');
-  expect(seconds).toBeLessThan(90);
-  await runCommand(lab, host, 'docker run -d --name late alpine sleep 200');
-  expect(await secondsUntilQuiet(lab, quiet)).toBeLessThan(210);
-  expect(Object.values(lab.view().containers).find(({ name }) => name === 'late')).toMatchObject({ state: 'exited' });
-});
-
-test('so is a container that keeps restarting', async () => {
-  expect((await quietAfter('docker run -d --restart always alpine false')).seconds).toBeLessThan(300);
-});
-
-test('a service gets to use up its attempts', async () => {
-  const { lab } = await quietAfter('docker service create -d --restart-max-attempts 10 alpine false');
-  expect(Object.values(lab.view().swarm!.tasks).filter(({ state }) => state !== 'failed')).toEqual([]);
-});
-
-test('a health check counts all of its failures', async () => {
-  const { lab } = await quietAfter('docker run -d --health-cmd false nginx');
-  expect(containerOf(lab).health).toBe('unhealthy');
-});
-
-test('a health check that hangs gets to its time limit, but healthy ones are routine', async () => {
-  const check = '--health-interval 20s --health-cmd "test ! -e /stuck || sleep 1d"';
-  const { lab } = await quietAfter(`docker run -d --name app ${check} nginx; sleep 21; docker exec app touch /stuck`);
-  expect(containerOf(lab).health).toBe('unhealthy');
-  const healthy = await quietAfter('docker service create --replicas 9 --health-interval 1s --health-cmd true nginx');
-  expect(healthy.seconds).toBeLessThanOrEqual(15);
-});
-
-test('an alert that is pending gets to fire', { tags: 'slow' }, async () => {
-  const files = `mkdir p && echo '{global: {evaluation_interval: 5s}, rule_files: [rules.yml]}' > p/prometheus.yml
-    echo '{groups: [{name: all, rules: [{alert: Always, expr: vector(1), for: 2m}]}]}' > p/rules.yml`;
-  const { lab } = await quietAfter(`${files}; docker run -d -p 9090:9090 -v /root/p:/etc/prometheus prom/prometheus`);
-  expect((await runCommand(lab, host, 'curl -s 127.0.0.1:9090/api/v1/alerts')).stdout).toContain('"firing"');
+test.each(['a command', 'a check'])('%s postpones a rest for an hour at most', { tags: 'slow' }, async (what) => {
+  const { rule, run, type, wait } = await learner();
+  await run(`docker run -d alpine sh -c 'while true; do sleep 1; done'`);
+  if (what === 'a check') rule.isAwaited = true;
+  else await type('sleep 1d');
+  expect(await wait(2 * hour)).toBe(3600);
 });
 
 beforeEach(() => void vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] }));
 afterEach(() => void vi.useRealTimers());
 
-/** A page's lab that may rest. `wait` lets real seconds pass, and returns the latest report of its clock. */
+/** A page's lab with a fast loop in it. `wait` lets real seconds pass, and returns the latest report of its clock. */
 function restingLab() {
   const port = openLocalLab();
   onTestFinished(() => port.close());
   const header = headerOf(starts.S3, 'rest');
+  const command = `docker run -d alpine sh -c 'while true; do sleep 0.02; done'`;
+  const loop = { type: 'exec', id: 'loop', host, command } as const;
   let clock: Extract<FromLab, { type: 'clock' }>;
   port.listen((message) => message.type === 'clock' && (clock = message));
   port.post({ type: 'create', header });
+  port.post({ type: 'input', input: loop });
   port.post({ type: 'rest', isAllowed: true });
   const wait = async (seconds: number) => {
-    await vi.advanceTimersByTimeAsync(1000);
-    await vi.dynamicImportSettled();
-    await vi.advanceTimersByTimeAsync((seconds - 1) * 1000);
-    return { seconds: Math.round((clock.now - header.start) / second), isResting: clock.isResting ?? false };
+    for (let passed = 0; passed < seconds; passed++) {
+      await vi.advanceTimersByTimeAsync(1000);
+      await vi.dynamicImportSettled();
+    }
+    return { seconds: (clock.now - header.start) / second, isResting: clock.isResting ?? false };
   };
-  return { port, header, wait };
+  return { port, header, loop, wait };
 }
 
 test("a resting clock goes on where it stopped, at the next input or when it's told to", async () => {
   const { port, wait } = restingLab();
-  expect(await wait(3600)).toEqual({ seconds: 12, isResting: true });
+  const first = await wait(90);
+  expect(first.isResting).toBe(true);
+  expect(await wait(60)).toEqual(first);
   port.post({ type: 'input', input: { type: 'mark', name: 'here' } });
-  expect(await wait(3)).toEqual({ seconds: 15, isResting: false });
-  expect(await wait(3600)).toEqual({ seconds: 22, isResting: true });
+  expect(await wait(3)).toEqual({ seconds: expect.closeTo(first.seconds + 3, 0), isResting: false });
+  const later = await wait(90);
+  expect(later.isResting).toBe(true);
   port.post({ type: 'rest', isAllowed: false });
-  expect(await wait(60)).toEqual({ seconds: 82, isResting: false });
+  expect(await wait(90)).toEqual({ seconds: expect.closeTo(later.seconds + 90, 0), isResting: false });
 });
 
-test("a clock that is paused or sped up doesn't rest", async () => {
+test("a clock that is paused or sped up doesn't rest, nor does it as soon as it's back to normal", async () => {
   const { port, wait } = restingLab();
   port.post({ type: 'rate', rate: 10 });
-  expect(await wait(6)).toMatchObject({ seconds: expect.closeTo(60, -1), isResting: false });
+  expect(await wait(10)).toMatchObject({ seconds: expect.closeTo(100, -2), isResting: false });
   port.post({ type: 'rate', rate: 0 });
   expect(await wait(60)).toMatchObject({ isResting: false });
+  port.post({ type: 'rate', rate: 1 });
+  expect(await wait(3)).toMatchObject({ isResting: false });
 });
 
 test('a replay plays through the pauses in its script', async () => {
-  const { port, header, wait } = restingLab();
-  const lines = [{ at: header.start + minute, seq: 0, input: { type: 'mark', name: 'late' } } as const];
+  const { port, header, loop, wait } = restingLab();
+  const lines = [
+    { at: header.start, seq: 0, input: loop },
+    { at: header.start + 90 * second, seq: 1, input: { type: 'mark', name: 'late' } } as const,
+  ];
   port.post({ type: 'replay', script: { header, lines }, until: header.start, goesOn: true });
   port.post({ type: 'rest', isAllowed: true });
-  expect(await wait(600)).toEqual({ seconds: 70, isResting: true });
-});
-
-test.each(['sleep 1d', 'sleep 1d &'])('%s in a terminal keeps the clock running for an hour', async (command) => {
-  const lab = createLab(headerOf(starts.S3, 'rest'));
-  const quiet = new Quiet(lab);
-  lab.input({ type: 'terminal.open', terminal: 'one', host, cols: 80, rows: 24 });
-  lab.input({ type: 'terminal.input', terminal: 'one', data: `${command}\r` });
-  await advanceTo(lab, lab.now + 59 * minute);
-  expect(quiet.isQuiet()).toBe(false);
-  await advanceTo(lab, lab.now + 2 * minute);
-  expect(quiet.isQuiet()).toBe(true);
+  const { seconds, isResting } = await wait(180);
+  expect([seconds > 90, isResting]).toEqual([true, true]);
 });

@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { second } from '../../../src/lab/time.ts';
 import { lasting, seen, worded } from '../../../src/lessons/checks/definitions/combinations.ts';
 import { met, stateless, type Judgement, type Predicate } from '../../../src/lessons/checks/predicate.ts';
 import { timeNeedsOf } from '../../../src/lessons/run/time-needs.ts';
@@ -8,13 +7,6 @@ const plain = stateless('plain', () => met);
 const says = (en: string): Judgement => ({ met: false, message: { en, ko: en } });
 const words = { en: 'Wait', ko: '기다리기' };
 const file: Predicate = { ...plain, probe: { type: 'file', host: 'one', path: '/backup' } };
-
-/** Whether a check still needs time after it has given the same result for a minute. */
-function stillNeedsTime(check: Predicate, verdict: Judgement): boolean {
-  const needsTime = timeNeedsOf([check]);
-  needsTime([verdict], 0);
-  return needsTime([verdict], 60 * second);
-}
 
 test.each<[string, Predicate, Judgement, boolean]>([
   ['a check on the view', plain, says('no'), false],
@@ -29,11 +21,5 @@ test.each<[string, Predicate, Judgement, boolean]>([
   ['one that waits for the other checks', file, { met: false, waitsForOthers: true }, false],
   ['a drill that is under way', plain, { met: false, result: {} }, true],
 ])('%s', (_, check, verdict, expected) => {
-  expect(stillNeedsTime(check, verdict)).toBe(expected);
-});
-
-test('any check needs time while its message keeps changing', () => {
-  const needsTime = timeNeedsOf([plain]);
-  const counts = [1, 2, 2].map((n, i) => needsTime([says(`${n} of 50 requests`)], i * 60 * second));
-  expect(counts).toEqual([true, true, false]);
+  expect(timeNeedsOf([check])([verdict])).toBe(expected);
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { unsettled } from '../../../src/lessons/index.ts';
+import { unsettled } from '../../../src/lab/view/settling.ts';
 import type { HostView, View } from '../../../src/lab/index.ts';
 import { node, service, task, view } from './views.ts';
 

@@ -60,8 +60,7 @@ export function watchHealth(daemon: Daemon, container: Container): void {
         if (container.running) arm();
       });
     };
-    const isUndecided = health.status === 'starting' || (health.status === 'healthy' && health.failingStreak > 0);
-    const cancel = daemon.clock.after(delay(), check, isUndecided);
+    const cancel = daemon.clock.after(delay(), check);
     container.timers.add(cancel);
   };
   const arm = daemon.clock.trace?.bind(schedule) ?? schedule;
@@ -93,7 +92,7 @@ function probe(daemon: Daemon, container: Container, plan: Plan, done: (code: nu
     if (!over) process?.signal('SIGKILL');
     finish(-1, `Health check exceeded timeout (${shortDuration(plan.timeout)})${output && `: ${output}`}`);
   };
-  const cancelTimeout = daemon.clock.after(plan.timeout, giveUp, container.health?.status !== 'unhealthy');
+  const cancelTimeout = daemon.clock.after(plan.timeout, giveUp);
   container.timers.add(cancelTimeout);
   emit(`exec_start: ${command}`);
   const { instead } = container.image.remote.definition;

@@ -78,7 +78,6 @@ export class LinuxProcess implements Process, Owner {
   cwd: string;
   readonly user: User;
   umask: number;
-  isRepeating: boolean;
   limits: Process['limits'];
   readonly startedAt: Micros;
   readonly terminal: Terminal | undefined;
@@ -114,7 +113,6 @@ export class LinuxProcess implements Process, Owner {
     this.user = start.user;
     this.limits = parent?.limits;
     this.umask = parent?.umask ?? USUAL_UMASK;
-    this.isRepeating = parent?.isRepeating ?? false;
     this.startedAt = this.clock.now;
     const ancestor = parent ? parent.#network.ancestor : this.hostPid;
     this.#network = new NetworkOfProcess(space, this.hostPid, ancestor, (co) => this.thread(co));
@@ -295,8 +293,8 @@ export class LinuxProcess implements Process, Owner {
     return (this.signals.dispositions.get(signal) ?? 'default') !== 'default';
   }
 
-  sleep(span: Micros, isCountdown?: boolean): Co<void> {
-    return sleep(this.clock, Math.max(span, COSTS.timerSlack), isCountdown && !this.isRepeating);
+  sleep(span: Micros): Co<void> {
+    return sleep(this.clock, Math.max(span, COSTS.timerSlack));
   }
 
   *charge(span: Micros): Co<void> {

@@ -103,8 +103,7 @@ class Server implements Monitor {
 
   *#judge(group: Group, interval: number): Co<never> {
     for (;;) {
-      const isPending = this.rules.some((rule) => stateOf(rule) === 'pending');
-      yield* this.#self.sleep(interval * second, isPending);
+      yield* this.#self.sleep(interval * second);
       for (const rule of this.rules) if (rule.group === group) rule.evaluate(this.storage, this.now);
     }
   }

@@ -86,7 +86,7 @@ function* fetchWithRetries(self: Process, url: string, options: CurlOptions, bod
     const seconds = Number(options.value('retry-delay')) || backoff;
     if (!options.has('silent'))
       yield* self.printError(`Warning: Problem ${problem}. Will retry in ${seconds} seconds. ${left} retries left.\n`);
-    yield* self.sleep(seconds * second, true);
+    yield* self.sleep(seconds * second);
   }
 }
 

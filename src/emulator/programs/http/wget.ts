@@ -107,7 +107,7 @@ export const main = program(function* (self) {
     withTimeout(self, limit, (process) => sendRequest(process, { ...address, ip }, request));
   let answer = yield* attempt();
   for (let n = 1; answer === undefined && n < tries; n++) {
-    yield* self.sleep(Math.min(n, 10) * second, true);
+    yield* self.sleep(Math.min(n, 10) * second);
     answer = yield* attempt();
   }
   if (answer === undefined || typeof answer === 'string') {

@@ -158,7 +158,7 @@ export const main = program(function* (self) {
     const wait = n + 1 >= limit ? (answer ? 0 : number('W', 10) * second) : number('i', 1) * second;
     const left = Math.min(begun + wait, deadline) - self.clock.now;
     for (let slept = 0; slept < left && !stop; slept += 100 * millisecond)
-      yield* self.sleep(Math.min(100 * millisecond, left - slept), Math.min(limit, deadline) < Infinity);
+      yield* self.sleep(Math.min(100 * millisecond, left - slept));
   }
   return yield* end();
 });

@@ -175,7 +175,7 @@ export const standard: Readonly<Record<string, Make>> = {
     natives({
       time: () => new Float(py.self.clock.now / second),
       *sleep([seconds = 0]) {
-        yield* py.self.sleep((numberOf(seconds) ?? 0) * second, true);
+        yield* py.self.sleep((numberOf(seconds) ?? 0) * second);
         return null;
       },
       strftime: ([format = '']) => strftime(textOf(format), py.self.clock.now),

@@ -14,6 +14,6 @@ export const main = program(function* (self) {
     total += span;
   }
   if (total === Infinity) for (;;) yield* self.sleep(86_400 * second);
-  yield* self.sleep(total, true);
+  yield* self.sleep(total);
   return 0;
 });

@@ -85,7 +85,7 @@ export const main: Program = program(function* (self) {
   if (options.has('d') || options.has('l'))
     yield* self.printError('crond: crond (busybox 1.37.0) started, log level 8\n');
   for (;;) {
-    yield* self.sleep(minute - (self.clock.now % minute), true);
+    yield* self.sleep(minute - (self.clock.now % minute));
     run(self, options.value('c') ?? folderOf(self));
   }
 });

@@ -98,7 +98,7 @@ export class Rollout {
     const { parallelism, delay } = this.#config;
     const turn = function* (this: Rollout, slot: Slot): Co<void> {
       yield* this.#renew(slot);
-      if (delay > 0) yield* sleep(scope.clock, delay, true);
+      if (delay > 0) yield* sleep(scope.clock, delay);
     }.bind(this);
     let underWay = 0;
     yield* wait<void>((resume) => {
@@ -176,7 +176,7 @@ export class Rollout {
     if (delay >= this.#probation) this.#probation = delay + second;
     yield* wait<void>((resume) => {
       this.#endWatch = resume.value;
-      const cancel = this.#leader.scope.after(this.#probation, resume.value, true);
+      const cancel = this.#leader.scope.after(this.#probation, resume.value);
       this.#judge();
       return cancel;
     });

@@ -1,5 +1,5 @@
 import type { View } from '../../../lab/index.ts';
-import { unsettled } from '../../../lessons/run/waiting.ts';
+import { unsettled } from '../../../lab/view/settling.ts';
 
 /** Whether the swarm has nothing left to do: nodes have their roles, and the containers of removed services are gone. */
 export const isAtRest = (view: View): boolean =>

@@ -1,0 +1,36 @@
+import type { JSX } from 'preact';
+import { Icon } from '../../../controls/icons.tsx';
+import { fill, type Locale, type Messages } from '../../../words/index.ts';
+import { useLab } from '../../context.tsx';
+import { typeOn } from '../enter.ts';
+
+const units = [
+  ['hour', 3600],
+  ['minute', 60],
+] as const;
+
+function inWords(milliseconds: number, locale: Locale): string {
+  const seconds = milliseconds / 1000;
+  const [unit, size] = units.find(([, each]) => seconds >= 2 * each) ?? ['second', 1];
+  return new Intl.NumberFormat(locale, { style: 'unit', unit, unitDisplay: 'long' }).format(Math.round(seconds / size));
+}
+
+/** Says, below the terminal, how long the clock rested before it woke. */
+export function RestNotice({ t }: { t: Messages }): JSX.Element | null {
+  const { lastRest, locale } = useLab();
+  const length = lastRest.length.value;
+  if (length === undefined) return null;
+  const close = (): void => {
+    lastRest.dismiss();
+    typeOn();
+  };
+  return (
+    <div class="notice" role="status">
+      <Icon name="asleep" />
+      <p class="grow">{fill(t.rested, { length: inWords(length, locale) })}</p>
+      <button type="button" class="btn s quiet" onClick={close}>
+        {t.close}
+      </button>
+    </div>
+  );
+}
