@@ -16,11 +16,13 @@ import type { LabController } from './controller.ts';
 import { DrillRunner } from './drills/drill-runner.ts';
 import { LessonProgress } from './lesson-progress.ts';
 import type { Moment } from './moments.ts';
+import { ObstacleMarks } from './obstacle-marks.ts';
 import type { Timeline } from './timeline.ts';
 import type { LabRun } from './run.ts';
 import { isByLearner, markedStep, stepsIn } from './script.ts';
 import type { ProgressStore } from './storage/progress-store.ts';
 import { solutionKey, type SavedLab } from './storage/saved-lab.ts';
+import { StepAnswers } from './step-answers.ts';
 import { ignoreMark, skippedCommand, type SkippedCommand } from './skipped-commands.ts';
 
 /** The results of a step's checks. They carry the step's ID, so they can never be taken for those of another step. */
@@ -45,6 +47,8 @@ interface Attempt {
   readonly step: Step;
   readonly tracker: Tracker;
   readonly captions: CaptionTracker;
+  readonly answers: StepAnswers;
+  readonly obstacles: ObstacleMarks;
   readonly needsTime: ReturnType<typeof timeNeedsOf>;
   /** Whether the step has been solved in this run. */
   isSolved: boolean;
@@ -195,7 +199,7 @@ export class LessonRunner {
   answer(question: Question, option: string): void {
     const view = this.#lab.isReady ? this.#lab.run?.view : undefined;
     this.progress.recordAnswer(question, { option, right: view && rightAnswer(question, view) === option });
-    if (view) this.#attempt?.tracker.answer(question, option);
+    if (view) this.#attempt?.answers.give(question, option);
     this.#publish();
   }
 
@@ -239,6 +243,8 @@ export class LessonRunner {
       if (run.lines.length <= lastMark) return;
       for (const polling of this.#pollings()) polling.noteInput(line.input);
       this.#readMark(run, line);
+      this.#attempt?.obstacles.noteLine(line);
+      const isAnswer = this.#attempt?.answers.hear(line.input);
       this.#probe();
       const { input } = line;
       // The lesson reopens where the learner has worked, which the home page can only tell from the progress.
@@ -249,7 +255,7 @@ export class LessonRunner {
         this.progress.current.at !== this.shownStep
       )
         this.progress.recordPlace(this.shownStep);
-      if (endsTest(input) || (input.type === 'mark' && input.name === ignoreMark)) this.#publish();
+      if (isAnswer || endsTest(input) || (input.type === 'mark' && input.name === ignoreMark)) this.#publish();
     });
     run.on('view', (view) => {
       this.#attempt?.tracker.update(view);
@@ -260,7 +266,7 @@ export class LessonRunner {
     run.on('ready', () => {
       const step = this.#attempt?.step.id;
       if (step !== undefined) this.progress.recordStep(step, 'begun');
-      this.#repeatAnswers();
+      if (run.view) this.#attempt?.answers.reconcile(run.view);
       this.#publish();
       this.#catchUp();
     });
@@ -274,8 +280,17 @@ export class LessonRunner {
     const step = this.#stepNamed(name);
     if (!step || !run.view) return;
     const start = { ...run.view, clock: { ...run.view.clock, now: at } };
-    const [tracker, captions] = [createTracker(step, start), new CaptionTracker(step, start)];
-    this.#attempt = { step, tracker, captions, needsTime: timeNeedsOf(step.checks), isSolved: false, hasFailed: false };
+    const tracker = createTracker(step, start);
+    this.#attempt = {
+      step,
+      tracker,
+      captions: new CaptionTracker(step, start),
+      answers: new StepAnswers(step, tracker, this.#lab, this.progress),
+      obstacles: new ObstacleMarks(),
+      needsTime: timeNeedsOf(step.checks),
+      isSolved: false,
+      hasFailed: false,
+    };
     batch(() => {
       this.#results.value = undefined;
       this.#labStep.value = step.id;
@@ -283,19 +298,7 @@ export class LessonRunner {
     // The past is being played back.
     if (!this.#lab.isReady) return;
     this.#show(step.id);
-    this.#repeatAnswers();
-  }
-
-  /** Answers are not part of the script, so new checks have to be told them. */
-  #repeatAnswers(): void {
-    for (const { question } of this.#attempt ? this.progress.questions(this.#attempt.step.id) : []) {
-      const given = this.progress.answerTo(question);
-      const view = this.#lab.isReady ? this.#lab.run?.view : undefined;
-      // A solved step's answer may be about another cluster, such as an imported one, and it stays right.
-      const isSettled = given?.right && view && this.progress.isSolved(this.#attempt!.step.id);
-      if (isSettled) this.#attempt!.tracker.answer(question, rightAnswer(question, view));
-      else if (given) this.answer(question, given.option);
-    }
+    this.#attempt.answers.reconcile(run.view);
   }
 
   #publish(): void {
@@ -311,9 +314,17 @@ export class LessonRunner {
       if (isMet && this.#lab.phase.is === 'live') this.#recordSolved(attempt);
       this.#results.value = { ...tracker.standing, met, step: step.id, caption: attempt.captions.current };
     });
-    const needsTime = attempt.needsTime(tracker.standing.verdicts, this.#lab.run!.now);
-    this.#lab.time.keepRunning('step', needsTime && !attempt.isSolved);
+    this.#markObstacle(attempt);
+    this.#lab.time.setAwaited(!attempt.isSolved && attempt.needsTime(tracker.standing.verdicts));
     this.#probe();
+  }
+
+  #markObstacle({ obstacles, tracker, isSolved }: Attempt): void {
+    const { run, phase, isReadOnly } = this.#lab;
+    // An incident is only handed in once it's over.
+    if (isSolved || isReadOnly || phase.is !== 'live' || !run?.view || this.lesson.kind === 'incident') return;
+    const mark = obstacles.markFor(tracker.standing, run.view);
+    if (mark) run.send(mark);
   }
 
   #findSkipped(): void {

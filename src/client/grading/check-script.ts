@@ -1,13 +1,14 @@
 import { second } from '../../emulator/sim/index.ts';
 import { mayLoseMarks } from '../../lab/script/header.ts';
 import type { Input, LabPort, ScriptLine, View } from '../../lab/index.ts';
+import { questionsMark } from '../../lessons/model/answers.ts';
 import { stepBegunAt } from '../../lessons/model/step-versions.ts';
 import { gradedStep } from '../../lessons/model/revisions.ts';
 import type { Lesson } from '../../lessons/model/schema.ts';
 import type { Text } from '../../i18n/text.ts';
 import type { SharedLab } from '../../sharing/index.ts';
 import { probeScript, type ProbedStep } from './probe-script.ts';
-import { markedStep } from '../script.ts';
+import { markedStep, sameInput } from '../script.ts';
 import { replay, viewAt } from './replay.ts';
 import { StepJudge, type JudgedStep } from './step-judge.ts';
 
@@ -30,7 +31,7 @@ const isByPage = ({ type }: Input): boolean => /^(exec|mark|terminal\.(open|resi
 
 /**
  * Replays a lab's script and checks the goals of its lesson on the way, without trusting what the learner's page
- * reported. Answers to questions are not in a script, so they count as right.
+ * reported.
  *
  * @param port of a lab that has no other user
  * @param only the IDs of the steps that matter. The others aren't probed, which for a project takes most of the time
@@ -51,6 +52,8 @@ export async function checkScript(
   let probed: ProbedStep | undefined;
   /** Whether the learner has done anything since the step began. */
   let isOwn = false;
+  /** Whether the step that begins next has its answers in the script. */
+  let hasAnswers = false;
   const replayed: ScriptLine[] = [];
 
   const judgeProbed = (view: View): void => {
@@ -59,16 +62,19 @@ export async function checkScript(
   /** Some steps take no input, such as a question or a wait. They count if the learner stayed until the goal was met. */
   const judgeUnattended = (view: View, now: number): void => judge?.look(viewAt(view, now), !probed);
   const note = ({ input, at }: ScriptLine, view: View): void => {
+    judge?.hear(input);
     if (judge && gradedStep(lesson, markedStep(input, 'goal'))?.id === judge.step.id) judgeUnattended(view, at);
     const step = stepBegunAt(lesson, replayed, replayed.length - 1);
     if (step) {
       probed = probedSteps.get(replayed.length - 1);
-      judge = new StepJudge(step, view, probed?.resultOf);
+      judge = new StepJudge(step, view, hasAnswers, probed?.resultOf);
       judges.push(judge);
       isOwn = false;
     } else if (!isByPage(input)) isOwn = true;
     // To skip a step, the page runs its solution with `exec`.
     else if (input.type === 'exec') judge = undefined;
+    if (markedStep(input, 'step') !== undefined) hasAnswers = false;
+    else hasAnswers ||= sameInput(input, questionsMark);
   };
 
   const { result: view, diverged } = await replay(port, { script, until }, (message, now, before) => {

@@ -54,7 +54,7 @@ export async function isSolvedBySetup(lesson: Lesson, step: Step, lab: SharedLab
   const { header, lines } = lab.script;
   const start = lines.findIndex(({ input }) => gradedStep(lesson, markedStep(input, 'step')) === step);
   const before = lines.slice(0, start);
-  // Answers aren't in a script, so a step that only had questions is solved in any lab.
+  // The answers stay in the script below, so they alone would solve a step that only had questions.
   const needsWork =
     step.solution.some(needsInput) && stepBegunAt(lesson, lines, start)?.checks.some(({ question }) => !question);
   if (!needsWork || hasOriginalSetup(lesson, step, { header, lines: before })) return false;

@@ -1,5 +1,6 @@
-import type { View } from '../../lab/index.ts';
+import type { Input, View } from '../../lab/index.ts';
 import { met as passed, type Judgement } from '../../lessons/checks/predicate.ts';
+import { answerIn } from '../../lessons/model/answers.ts';
 import type { Step } from '../../lessons/model/schema.ts';
 import type { Text } from '../../i18n/text.ts';
 import { createTracker, type Tracker } from '../../lessons/run/tracker.ts';
@@ -13,16 +14,21 @@ export interface JudgedStep {
 
 /**
  * Decides whether a step was solved during a replay. It stays solved once its checks have held, because a page writes its
- * mark a moment later, when they may have stopped holding. Answers aren't in a script, so questions count as answered.
+ * mark a moment later, when they may have stopped holding.
  */
 export class StepJudge {
   readonly step: Pick<Step, 'id' | 'checks'>;
   readonly #tracker: Tracker;
+  readonly #hasAnswers: boolean;
   #isSolved = false;
 
-  /** @param resultOf the results of the step's probes, if it has any */
-  constructor(step: Pick<Step, 'id' | 'checks'>, start: View, resultOf?: ProbedStep['resultOf']) {
+  /**
+   * @param hasAnswers whether the script records the answers to the step's questions. If not, they count as right
+   * @param resultOf the results of the step's probes, if it has any
+   */
+  constructor(step: Pick<Step, 'id' | 'checks'>, start: View, hasAnswers: boolean, resultOf?: ProbedStep['resultOf']) {
     this.step = step;
+    this.#hasAnswers = hasAnswers;
     this.#tracker = createTracker(step, start, resultOf);
   }
 
@@ -46,7 +52,13 @@ export class StepJudge {
 
   /** @param counts false for a view that the checks must follow, but that can't solve the step */
   look(view: View, counts = true): void {
-    this.#tracker.update(view);
-    if (counts && this.#tracker.settled()) this.#isSolved = true;
+    const { met } = this.#tracker.update(view);
+    if (counts && (this.#hasAnswers ? met : this.#tracker.settled())) this.#isSolved = true;
+  }
+
+  /** Call this with each input of the step. */
+  hear(input: Input): void {
+    const answer = answerIn(input, this.step.checks);
+    if (answer) this.#tracker.answer(answer.question, answer.option);
   }
 }

@@ -1,5 +1,6 @@
 import { advanceTo, createLab, type Input } from '../../../src/lab/index.ts';
 import { asInput } from '../../../src/lessons/model/actions.ts';
+import { rightAnswerMarks } from '../../../src/lessons/model/answers.ts';
 import { hasDrills, withoutDrills } from '../../../src/lessons/model/drills.ts';
 import type { Lesson, Step } from '../../../src/lessons/model/schema.ts';
 import { headerFor } from '../../../src/lessons/model/starts.ts';
@@ -30,7 +31,12 @@ function* solve(lesson: Lesson, solutions: Map<string, SharedLab>, pause?: Pause
     const isSolved = (): boolean => {
       if (mayBeSolved && !solutions.has(step.id) && local.tracker.settled()) {
         const { header, lines } = lab.script();
-        solutions.set(step.id, { script: { header, lines: [...lines] }, until: lab.now + second });
+        const answers = rightAnswerMarks(step.checks, local.view).map((input, i) => ({
+          at: lab.now,
+          seq: lines.length + i,
+          input,
+        }));
+        solutions.set(step.id, { script: { header, lines: [...lines, ...answers] }, until: lab.now + second });
       }
       return solutions.has(step.id);
     };
@@ -46,6 +52,7 @@ function* solve(lesson: Lesson, solutions: Map<string, SharedLab>, pause?: Pause
     mayBeSolved = true;
     yield* local.advance(1800 * second, isSolved);
     if (!isSolved()) throw new Error(`Typing the solution doesn't solve ${lesson.id}/${step.id}`);
+    for (const answer of rightAnswerMarks(step.checks, local.view)) lab.input(answer);
     lab.input({ type: 'mark', name: `goal ${step.id}` });
   }
 }

@@ -2,6 +2,7 @@ import { solutionKey } from '../../../client/storage/saved-lab.ts';
 import { createLab, Pace, type Lab } from '../../../lab/index.ts';
 import { settleHolds } from '../../../lab/run/pace.ts';
 import { asCommand, asInput, fillLine } from '../../../lessons/model/actions.ts';
+import { rightAnswerMarks } from '../../../lessons/model/answers.ts';
 import { LocalLab } from '../../../lessons/run/local-lab.ts';
 import { hostAt } from '../../../lessons/model/places.ts';
 import type { Action, Lesson, Step } from '../../../lessons/model/schema.ts';
@@ -119,6 +120,7 @@ class SimulatedLearner {
         for (const lab of this.#local.probe()) await settleHolds(lab);
       }
       if (this.#ended) break;
+      for (const answer of rightAnswerMarks(step.checks, this.#local.view)) this.#lab.input(answer);
       await this.#handIn(step);
       this.#solved = [...this.#solved, step.id];
     }

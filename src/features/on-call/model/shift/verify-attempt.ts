@@ -79,7 +79,7 @@ function followAttempt(lesson: Lesson): ReplayObserver<AttemptVerdict | View> {
     }
     if (input.type === 'terminal.open' || input.type === 'terminal.resize') return undefined;
     if (!isSame(input, expected.shift())) return 'changedSetup';
-    if (isStart(input)) judge = new StepJudge({ id: incidentStep, checks }, viewAt(view, at));
+    if (isStart(input)) judge = new StepJudge({ id: incidentStep, checks }, viewAt(view, at), false);
     return undefined;
   };
 
