@@ -17,10 +17,15 @@ export interface TerminalScreen {
   readonly follow: () => void;
 }
 
+/** The most characters that a terminal takes at once. They would be replayed for every reload, Undo and test. */
+export const longestPaste = 100_000;
+
 /** The terminals of a lab, one per host, and the screens that display them. A screen may be attached at any time. */
 export class Terminals<Screen extends TerminalScreen = TerminalScreen> {
   /** Lets a page change what the learner types before it's sent. */
   editKeys = (_host: string, keys: string): string => keys;
+  /** Whether the latest keys were refused for being more than `longestPaste`. */
+  readonly isPasteRefused = signal(false);
   readonly #lab: LabController;
   readonly #screens = new Map<string, Screen>();
   readonly #attachListeners = new Set<() => void>();
@@ -66,8 +71,11 @@ export class Terminals<Screen extends TerminalScreen = TerminalScreen> {
     this.#hasLearnerChosen = false;
   }
 
-  /** Sends keys to a host's terminal. Returns false if the lab refuses them. */
+  /** Sends keys to a host's terminal. Returns false if they're too many, or if the lab refuses them. */
   type(host: string, data: string): boolean {
+    // A paste's brackets don't count.
+    this.isPasteRefused.value = data.replaceAll(/\x1b\[20[01]~/g, '').length > longestPaste;
+    if (this.isPasteRefused.peek()) return false;
     this.#screens.get(host)?.follow();
     return this.#lab.send({ type: 'terminal.input', terminal: terminalOf(host), data: this.editKeys(host, data) });
   }

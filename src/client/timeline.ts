@@ -31,6 +31,9 @@ export class Timeline {
   #samples: Sample[] = [];
   /** The samples from before the learner went back. They cover the part of the script that the run has yet to reach. */
   #ahead: readonly Sample[] = [];
+  /** Whether the current run began by setting the learner's work aside, as Reset does. */
+  #hasReplacedWork = false;
+  #run: LabRun | undefined;
   #known: { source: readonly unknown[]; moments: readonly Moment[] } | undefined;
 
   constructor(lab: LabController) {
@@ -128,6 +131,12 @@ export class Timeline {
     return this.#lab.autosave.earlier.value.filter(({ lab }) => isSameLab(lab.header, this.#lab.header));
   }
 
+  /** The lab that Reset or a skipped step has just replaced. Undo leads there, but never to a lab that it left itself. */
+  get replacedLab(): EarlierLab | undefined {
+    const [newest] = this.earlierLabs;
+    return this.#hasReplacedWork ? newest : undefined;
+  }
+
   /**
    * When the page handed the lab to the learner: at the last step that began before a terminal was opened. Before
    * that, the page itself was solving earlier steps.
@@ -142,6 +151,9 @@ export class Timeline {
   }
 
   #follow(run: LabRun): void {
+    const isRestart = run.origin === 'new' || run.origin === 'restore';
+    this.#hasReplacedWork = isRestart && (this.#hasReplacedWork || this.#run?.hasWork === true);
+    this.#run = run;
     this.undone.value = undefined;
     run.on('line', (line) => {
       if (!run.recording && isByLearner(line)) this.undone.value = undefined;

@@ -14,7 +14,7 @@ test(
     await manager.enter();
     await manager.run('echo mistake');
     await undo.click();
-    await expect(undo).toHaveAccessibleName(/earlier lab/);
+    await expect(undo).toHaveAccessibleName(en.nothingToUndo);
     await manager.enter();
     await manager.run('docker run -d --name web -p 8080:80 demo/web:1.0');
     await goOn(page);

@@ -17,10 +17,7 @@ test('Send works while the keyboard is open, and waits for a busy terminal; Undo
   await expect(undo).toHaveAccessibleName(fill(en.undoWhat, { what: 'hostname -I' }));
   await undo.tap();
   await expect.poll(async () => (await terminal.text()).trim()).toBe(terminal.prompt);
-  // Undoing the only command has left an earlier lab, which the same button restores.
-  await expect(undo).toHaveAccessibleName(/hostname -I|1 command/);
-  await undo.tap();
-  await expect.poll(() => terminal.text()).toContain('192.168.99.101');
+  await expect(undo).toHaveAccessibleName(en.nothingToUndo);
 
   await send(page, "sh -c 'echo busy$((1+1)); sleep 1d'");
   await expect.poll(() => terminal.text()).toContain('busy2');

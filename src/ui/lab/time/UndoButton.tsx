@@ -11,7 +11,7 @@ import { undo, undoInWords } from './moment-words.ts';
 function targetOf(page: LabPage): { what: string; undo: () => void } | undefined {
   const last = page.timeline.undoTarget();
   if (last) return { what: undoInWords(page, last), undo: () => undo(page) };
-  const [earlier] = page.timeline.earlierLabs;
+  const earlier = page.timeline.replacedLab;
   // Once the learner has worked in this lab, going back to the other one would undo all of that as well.
   if (!earlier || branchOf(page.lab.lines, earlier.lab.lines)) return undefined;
   return { what: earlierInWords(page, earlier), undo: () => page.lab.switchTo(earlier) };

@@ -1,5 +1,6 @@
 import { useState } from 'preact/hooks';
 import type { JSX } from 'preact';
+import { longestPaste } from '../../../../client/terminals.ts';
 import type { LabPage } from '../../lab-page.ts';
 import { reloadIfReachable } from '../../../offline/reload.ts';
 import { chooseLabsToDelete } from '../../../storage/choose-labs-to-delete.tsx';
@@ -22,7 +23,7 @@ interface Trouble {
 export function Troubles({ t }: { t: Messages }): JSX.Element | null {
   const page = useLab();
   const [closed, setClosed] = useState<string>();
-  const trouble = troubleWithRunning(page, t) ?? troubleWithSaving(page, t);
+  const trouble = troubleWithRunning(page, t) ?? troubleWithPaste(page, t) ?? troubleWithSaving(page, t);
   // A problem that was solved is reported again when it returns.
   if (!trouble && closed !== undefined) setClosed(undefined);
   if (page.lab.download.value === 'slow')
@@ -81,6 +82,16 @@ function troubleWithRunning({ lab, isPartMissing }: LabPage, t: Messages): Troub
     enterTerminal();
   };
   return { text: t.silent, action: t.wait, act: wait, offersUndo: true, closesItself: true };
+}
+
+function troubleWithPaste({ terminals, locale }: LabPage, t: Messages): Trouble | undefined {
+  if (!terminals.isPasteRefused.value) return undefined;
+  const close = (): void => {
+    terminals.isPasteRefused.value = false;
+    enterTerminal();
+  };
+  const text = fill(t.pasteTooLong, { n: longestPaste.toLocaleString(locale) });
+  return { text, action: t.close, act: close, closesItself: true };
 }
 
 function troubleWithSaving(page: LabPage, t: Messages): Trouble | undefined {

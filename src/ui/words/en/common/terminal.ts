@@ -25,6 +25,7 @@ export const terminal = {
   partMissing: "Part of this page couldn't be loaded. You may be offline, or the site may have been updated.",
   retry: 'Retry',
   openElsewhere: 'This lab is open in another tab. What you do here is kept under “Earlier labs” in the Lab menu.',
+  pasteTooLong: 'Nothing was pasted, because a terminal takes at most {n} characters at once. Paste it in parts.',
   endlessSetup: "This lab's setup commands never finish.",
   continueHere: 'Continue here',
   stuck: 'The lab is stuck.',

@@ -27,6 +27,7 @@ export const terminal: typeof en.terminal = {
   partMissing: '페이지의 일부를 불러오지 못했어요. 인터넷 연결이 끊겼거나 사이트가 업데이트됐어요.',
   retry: '다시 시도',
   openElsewhere: '이 실습이 다른 탭에 열려 있어요. 여기서 하는 작업은 실습 메뉴의 “이전 실습”에 따로 저장돼요.',
+  pasteTooLong: '터미널에는 한 번에 {n}자까지만 넣을 수 있어서 아무것도 붙여 넣지 않았어요. 나눠서 붙여 넣으세요.',
   endlessSetup: '이 실습의 준비 명령이 끝나지 않아요.',
   continueHere: '여기서 계속하기',
   stuck: '실습이 멈춰서 더 진행되지 않아요.',
