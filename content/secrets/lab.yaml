@@ -41,6 +41,7 @@ steps:
       - { service: mysql, env: MYSQL_PASSWORD_FILE=/run/secrets/mysql_password, quiet: true, since: 2 }
       - { service: mysql, repository: mysql, quiet: true, since: 2 }
       - { service: mysql, secret-in-env: false, quiet: true, since: 3 }
+      - { service: mysql, env: MYSQL_ROOT_PASSWORD_FILE=/run/secrets/mysql_root_password, quiet: true, since: 4 }
     conditions:
       delivered: { service: mysql, secret: my_mysql_password, target: /run/secrets/mysql_root_password, running: 1 }
     outputs:

@@ -68,6 +68,9 @@ use:
     - actions:
         - docker service create --name mysql --secret source=my_mysql_password,target=mysql_root_password --secret source=my_mysql_password,target=mysql_password -e MYSQL_ROOT_PASSWORD_FILE=/run/secrets/mysql_root_password -e MYSQL_USER=wordpress -e MYSQL_PASSWORD_FILE=/run/secrets/mysql_password -e DB_URL=mysql://wordpress:1q2w3e4r@mysql mysql:8.4
       unmet: { service: mysql, secret-in-env: false }
+    - actions:
+        - docker service create --name mysql --secret source=my_mysql_password,target=mysql_root_password --secret source=my_mysql_password,target=mysql_password -e MYSQL_ROOT_PASSWORD_FILE=/etc/hostname -e MYSQL_USER=wordpress -e MYSQL_PASSWORD_FILE=/run/secrets/mysql_password mysql:8.4
+      unmet: { service: mysql, env: MYSQL_ROOT_PASSWORD_FILE=/run/secrets/mysql_root_password }
   expects:
     # The real client lists the secrets in a random order.
     - run: docker service inspect -f "{{range .Spec.TaskTemplate.ContainerSpec.Secrets}}{{.File.Name}} {{end}}" mysql

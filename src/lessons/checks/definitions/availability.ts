@@ -4,7 +4,7 @@ import { second } from '../../../lab/time.ts';
 import { defineCheck, type ValueTypes } from '../define.ts';
 import { met, sentence, unmet, type Judgement, type Predicate } from '../predicate.ts';
 import { runningTasks, serviceNamed } from '../shared/lookup.ts';
-import { followRequests, isToItself } from '../shared/requests.ts';
+import { followRequests, isFromClient, isToItself } from '../shared/requests.ts';
 import { sharedMessages, withService } from '../shared/sentences.ts';
 
 /* Checks on whether a service's published ports keep answering. They count visitors' requests as well as programs'. */
@@ -16,14 +16,16 @@ interface PortRequest {
   readonly outcome: 'answered' | 'refused' | 'failed';
 }
 
-/** Returns a function that gives the requests that have ended since its last call, or since `start`. */
-function followPortRequests(start: View): (now: View) => PortRequest[] {
+/** Returns a function that gives the clients' requests that have ended since its last call, or since `start`. */
+function followPortRequests(start: View, service: string): (now: View) => PortRequest[] {
   const newRequests = followRequests(start);
   let lastVisit = start.visitors?.recent.at(-1)?.id ?? -1;
   const failedAs = (reason: string): PortRequest['outcome'] => (reason === 'refused' ? 'refused' : 'failed');
   return (now) => {
     const found: PortRequest[] = [];
-    for (const { at, port, outcome, status = 0 } of newRequests(now).filter((each) => !isToItself(each)))
+    const server = serviceNamed(now, service);
+    const requests = newRequests(now).filter((each) => (server ? isFromClient(each, server, now) : !isToItself(each)));
+    for (const { at, port, outcome, status = 0 } of requests)
       found.push({ at, port, outcome: outcome === 'answered' && status < 500 ? 'answered' : failedAs(outcome) });
     for (const { id, at, failure } of now.visitors?.recent ?? [])
       if (id > lastVisit)
@@ -53,7 +55,7 @@ export const requestsFailed = defineCheck('requests.failed', {
   create: ({ goals, messages }, service) => ({
     goal: sentence(goals.noFailedRequests, { service }),
     begin: (start) => {
-      const newRequests = followPortRequests(start);
+      const newRequests = followPortRequests(start, service);
       const failed: PortRequest[] = [];
       return ({ now }) => {
         failed.push(...newRequests(now).filter(hasFailed));
@@ -82,7 +84,7 @@ export const requestsRefused = defineCheck('requests.refused', {
   create: ({ goals, messages }, service) => ({
     goal: sentence(goals.refusedWhileRunning, { service }),
     begin: (start) => {
-      const newRequests = followPortRequests(start);
+      const newRequests = followPortRequests(start, service);
       let happened = false;
       return ({ now }) => {
         const refused = toPublishedPorts(newRequests(now), now, service).some(({ outcome }) => outcome === 'refused');
@@ -124,7 +126,7 @@ const watchRelease =
   ): Predicate['begin'] =>
   (start) => {
     const earlier = serviceNamed(start, service)?.update?.startedAt;
-    const newRequests = followPortRequests(start);
+    const newRequests = followPortRequests(start, proxy);
     let release: Release | undefined;
     let since: PortRequest[] = [];
     const judgeService = withService(service, ({ update }, now) => {

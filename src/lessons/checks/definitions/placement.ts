@@ -20,9 +20,13 @@ const alsoAllowed = text(
   'Swarm could still place {service} on {host}.',
 );
 
+const nowhere = text('{service}의 제약 조건에 맞는 노드가 없어요.', 'No node meets the constraints of {service}.');
+
+const compact = (constraint: string): string => constraint.replaceAll(/\s/g, '').toLowerCase();
+
 export const serviceConstraint = defineCheck('service.constraint', {
   description:
-    "The service's constraints, however they are written, allow only nodes that satisfy this one. Tasks that run there by chance don't count.",
+    "The service's constraints, however they are written, allow some nodes, and only those that satisfy this one. While no node does, the service must have this very constraint. Tasks that run there by chance don't count.",
   value: (is) => is.constraint,
   goals: {
     constrained: text(
@@ -30,29 +34,36 @@ export const serviceConstraint = defineCheck('service.constraint', {
       '{service} can only be placed on nodes with {constraint}',
     ),
   },
-  messages: { alsoAllowed },
+  messages: { alsoAllowed, nowhere },
   create: ({ goals, messages }, service, constraint) => ({
     goal: sentence(goals.constrained, { service, constraint }),
     judge: withService(service, (found, now) => {
-      const other = allowedNodes(now, found).find((node) => !allows([constraint], node));
-      return other ? unmet(messages.alsoAllowed, { service, host: other.hostname }) : met;
+      const allowed = allowedNodes(now, found);
+      const other = allowed.find((node) => !allows([constraint], node));
+      if (other) return unmet(messages.alsoAllowed, { service, host: other.hostname });
+      // A lesson may ask for the constraint before it asks for the label.
+      const awaitsNode =
+        !nodesOf(now).some((node) => allows([constraint], node)) &&
+        found.spec.TaskTemplate.Placement?.Constraints?.some((each) => compact(each) === compact(constraint));
+      return allowed.length > 0 || awaitsNode ? met : unmet(messages.nowhere, { service });
     }),
   }),
 });
 
 export const serviceKeptOff = defineCheck('service.kept-off', {
   description:
-    "No new task can be placed on this node, because of the service's constraints or the node's availability.",
+    "No new task can be placed on this node, because of the service's constraints or the node's availability. The constraints must allow some node.",
   value: (is) => is.host,
   goals: { keptOff: text('{service|이/가} {host}에는 배치되지 않음', "{service} can't be placed on {host}") },
-  messages: { alsoAllowed },
+  messages: { alsoAllowed, nowhere },
   create: ({ goals, messages }, service, host) => ({
     goal: sentence(goals.keptOff, { service, host }),
-    judge: withService(service, (found, now) =>
-      allowedNodes(now, found).some(({ hostname, availability }) => hostname === host && availability === 'active')
-        ? unmet(messages.alsoAllowed, { service, host })
-        : met,
-    ),
+    judge: withService(service, (found, now) => {
+      const allowed = allowedNodes(now, found);
+      if (allowed.length === 0) return unmet(messages.nowhere, { service });
+      const isOpen = allowed.some(({ hostname, availability }) => hostname === host && availability === 'active');
+      return isOpen ? unmet(messages.alsoAllowed, { service, host }) : met;
+    }),
   }),
 });
 
@@ -65,7 +76,7 @@ export const servicePinned = defineCheck('service.pinned', {
       '{service|을/를} 한 노드에 고정하는 제약 조건이 없어요.',
       'No constraint pins {service} to one node.',
     ),
-    nowhere: text('{service}의 제약 조건에 맞는 노드가 없어요.', 'No node meets the constraints of {service}.'),
+    nowhere,
   },
   create: ({ goals, messages }, service) => ({
     goal: sentence(goals.pinned, { service }),

@@ -1,4 +1,4 @@
-import type { AbandonedRequestView, RequestView, View } from '../../../lab/index.ts';
+import type { AbandonedRequestView, RequestView, ServiceView, View } from '../../../lab/index.ts';
 import type { Judgement, Predicate } from '../predicate.ts';
 
 /** Returns a function that gives a list's entries since its last call, or since `start`. The view drops old ones. */
@@ -22,8 +22,22 @@ export const followRequests = (start: View): ((now: View) => RequestView[]) =>
 export const followAbandoned = (start: View): ((now: View) => AbandonedRequestView[]) =>
   follow(start, ({ abandonedRequests = [] }) => abandonedRequests);
 
-/** A container's requests to itself are health checks. */
-export const isToItself = ({ from, containerId }: RequestView): boolean => from === containerId;
+/** A container's requests to itself are health checks. One that is refused names it by its ID, or by the start of that. */
+export const isToItself = ({ from, to, containerId }: RequestView): boolean =>
+  from === containerId || (/^[\da-f]{12,}$/.test(to) && from.startsWith(to));
+
+/**
+ * Whether a request is from one of a service's clients. A container's request only is if it goes to a host or to the
+ * service, since other programs may use the same port number.
+ */
+export function isFromClient(request: RequestView, service: ServiceView, now: View): boolean {
+  if (isToItself(request) || senderOf(request, now) === service.name) return false;
+  if (!now.containers[request.from] || entryHost(request, now) !== undefined) return true;
+  const aliases = service.spec.TaskTemplate.Networks?.flatMap(({ Aliases = [] }) => Aliases) ?? [];
+  const names = [service.name, ...aliases].flatMap((name) => [name, `tasks.${name}`]);
+  const addresses = Object.values(service.virtualIps).map((address) => address.split('/')[0]!);
+  return receiverOf(request, now) === service.name || [...names, ...addresses].includes(request.to);
+}
 
 /** Judges the requests since the step began, apart from those of health checks and visitors. */
 export const watchRequests =

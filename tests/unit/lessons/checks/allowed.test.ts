@@ -53,6 +53,18 @@ describe('a service runs only on some nodes', () => {
       expect(judge(onManagers, running('swarm-manager', constraint)).met).toBe(true);
   });
 
+  it("not because it can't run anywhere", () => {
+    const stranded = running('swarm-manager', 'node.role==manager', 'node.labels.typo==yes');
+    for (const check of [onManagers, checkOf('{ service: db, kept-off: swarm-worker1 }')])
+      expect(judge(check, stranded).message?.en).toBe('No node meets the constraints of `db`.');
+  });
+
+  it('even before any node has the label, if the constraint is the one asked for', () => {
+    const onTape = checkOf('{ service: db, constraint: node.labels.disk==tape }');
+    expect(judge(onTape, running('swarm-manager', 'node.labels.disk == tape')).met).toBe(true);
+    expect(judge(onTape, running('swarm-manager', 'node.labels.disc==tape')).met).toBe(false);
+  });
+
   it('not by chance', () => {
     expect(judge(onManagers, running('swarm-manager')).message?.en).toBe(
       'Swarm could still place `db` on `swarm-worker1`.',
