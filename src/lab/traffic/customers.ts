@@ -2,7 +2,7 @@ import type { HttpResponse } from '../../emulator/net/index.ts';
 import { second, type Clock, type Co, type Micros } from '../../emulator/sim/index.ts';
 import type { Drill, SeenPage, Storefront, Tally } from '../drill/types.ts';
 import type { TrafficFailure } from '../view/view.ts';
-import { failureOf, type Reply, type SiteClient } from './site-client.ts';
+import { failureOf, type FailedReply, type Reply, type SiteClient } from './site-client.ts';
 import { Ledger } from './stored-records.ts';
 
 /** Replicas may each list other orders, so the loss is the greatest in this many lists. */
@@ -54,20 +54,21 @@ export class Customers {
     this.#onChange = onChange;
   }
 
-  /** Finishes a visit that has requested the front page. Returns how it failed, if it did. */
-  *shop(frontPage: Reply, client: SiteClient, address: string, patience: Micros): Co<TrafficFailure | undefined> {
-    let failure = failureOf(frontPage, this.#expect);
-    if (failure === 'error') this.lastError = gistOf(frontPage.response!);
-    const pageFailure = failure;
+  /** Finishes a visit that has requested the front page. Returns the request that failed, if one did. */
+  *shop(frontPage: Reply, client: SiteClient, address: string, patience: Micros): Co<FailedReply | undefined> {
+    const pageFailure = failureOf(frontPage, this.#expect);
+    if (pageFailure === 'error') this.lastError = gistOf(frontPage.response!);
+    let failed = pageFailure && { ...frontPage, failure: pageFailure };
     const isOrdering = this.#ledger.takeTurn();
-    if (isOrdering && !failure) {
+    if (isOrdering && !failed) {
       const audit = yield* this.#ledger.storeAndRead(client, address, patience);
-      if (typeof audit === 'string') failure = audit;
+      if ('failure' in audit) failed = audit;
       else {
         const loss = { lost: audit.lost?.count ?? 0, isOldestLost: audit.isOldestLost };
         this.#losses = [...this.#losses, loss].slice(-listsCompared);
       }
     }
+    const failure = failed?.failure;
     if (isOrdering) this.#failedOrders = failure ? this.#failedOrders + 1 : 0;
     this.lastFailure = failure ?? this.lastFailure;
     this.tally = {
@@ -79,7 +80,7 @@ export class Customers {
     };
     this.#see(frontPage.response, pageFailure ?? (failure && 'order'));
     this.#onChange?.(this);
-    return failure;
+    return failed;
   }
 
   #see(response: HttpResponse | undefined, failure: TrafficFailure | 'order' | undefined): void {

@@ -40,6 +40,8 @@ export interface Reply {
   server?: string;
 }
 
+export type FailedReply = Reply & { readonly failure: TrafficFailure };
+
 /** How a request failed, if it did, for someone who expects a text in the page. */
 export const failureOf = ({ failure, response }: Reply, expected: string): TrafficFailure | undefined =>
   failure ?? (typeof response?.body === 'string' && response.body.includes(expected) ? undefined : 'wrong page');

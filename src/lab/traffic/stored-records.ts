@@ -1,6 +1,6 @@
 import { mix, type Clock, type Co, type Micros } from '../../emulator/sim/index.ts';
-import type { TrafficFailure, TrafficView } from '../view/view.ts';
-import type { SiteClient } from './site-client.ts';
+import type { TrafficView } from '../view/view.ts';
+import type { FailedReply, SiteClient } from './site-client.ts';
 
 /** One in this many users stores a record. It's coprime with three, so they use each of the usual hosts. */
 const storeEvery = 4;
@@ -44,19 +44,21 @@ export class Ledger {
     return this.#turns++ % storeEvery === 0;
   }
 
-  /** Stores a record, and looks for it and the earlier ones in the site's list. */
-  *storeAndRead(client: SiteClient, address: string, patience: Micros): Co<Audit | TrafficFailure> {
+  /** Stores a record, and looks for it and the earlier ones in the site's list. If a request fails, it returns that. */
+  *storeAndRead(client: SiteClient, address: string, patience: Micros): Co<Audit | FailedReply> {
     const target = this.#target;
     // It can't be guessed from the earlier ones.
     const record = `R-${mix('record', this.#clock.now)[0].toString(16).toUpperCase().padStart(8, '0')}`;
     const stored = yield* client.get(address, patience, { target, body: record });
-    if (stored.failure) return stored.failure;
-    if (stored.response?.status !== 201) return 'wrong page';
+    if (stored.failure || stored.response?.status !== 201)
+      return { ...stored, failure: stored.failure ?? 'wrong page' };
     const storedAt = this.#clock.now;
     this.#stored.set(record, storedAt);
-    const { failure, response } = yield* client.get(address, patience, { target });
+    const listed = yield* client.get(address, patience, { target });
+    const { failure, response } = listed;
+    if (failure) return { ...listed, failure };
     const list = typeof response?.body === 'string' ? response.body.trim() : '';
-    return failure ?? this.#audit(list === '' ? [] : list.split('\n'), record, storedAt);
+    return this.#audit(list === '' ? [] : list.split('\n'), record, storedAt);
   }
 
   #audit(lines: readonly string[], newest: string, requestedAt: Micros): Audit {

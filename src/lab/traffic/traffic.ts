@@ -86,7 +86,7 @@ export class Traffic {
   /** Returns how it failed, if it did. */
   *#store(ledger: Ledger, address: string): Co<TrafficFailure | undefined> {
     const audit = yield* ledger.storeAndRead(this.#client, address, patience);
-    if (typeof audit === 'string') return audit;
+    if ('failure' in audit) return audit.failure;
     const { lost, duplicates, isPlausible } = audit;
     const { lost: before, duplicates: duplicatesBefore = 0, ...rest } = this.#view;
     if (lost?.count !== before?.count || lost?.oldest !== before?.oldest || duplicates !== duplicatesBefore)

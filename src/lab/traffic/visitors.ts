@@ -103,12 +103,14 @@ export class Visitors {
     const { client, customers } = crowd;
     const { address } = machines.get(entry)!.host;
     const reply = yield* client.get(address, visitorPatience);
-    const stops = stopsOf(this.#cluster, reply);
-    const failure = customers ? yield* customers.shop(reply, client, address, visitorPatience) : reply.failure;
+    let [stops, failure] = [stopsOf(this.#cluster, reply), reply.failure];
+    const failed = customers && (yield* customers.shop(reply, client, address, visitorPatience));
+    // An order is a request of its own, and may fail at another task than the one that served the front page.
+    if (failed) [stops, failure] = [stopsOf(this.#cluster, failed), failed.failure];
     const visit: VisitView = { id: this.#count++, at: clock.now, entry, stops, ...(failure && { failure }) };
     if (failure) clock.trace?.record<LabEvent>({ kind: 'visited', about: 'visitors', failure, visitId: visit.id });
-    const { recent, failed } = crowd.view;
+    const { recent } = crowd.view;
     const earlier = recent.length < kept.most ? recent : recent.slice(1 - kept.least);
-    crowd.view = { ...crowd.view, recent: [...earlier, visit], failed: failed + (failure ? 1 : 0) };
+    crowd.view = { ...crowd.view, recent: [...earlier, visit], failed: crowd.view.failed + (failure ? 1 : 0) };
   }
 }

@@ -169,3 +169,16 @@ test('the host that is spared is the one that has the service once the design is
     'docker service update -q --constraint-rm node.hostname==swarm-worker2 --constraint-add node.role==manager db';
   expect((await staged(lab, { ...outages, before: [{ title, run }] }, { noticed: 20 })).verdict).toBe('passed');
 });
+
+test("a failed order is blamed on the task that it failed at, not on the front page's", async () => {
+  const lab = await shopWith('--replicas 3');
+  const events = [{ title, power: { host: 'swarm-worker1', on: false }, wait: 15 * second }];
+  const { left } = await staged(lab, { events });
+  const failures = left.visitors!.recent.filter(({ failure }) => failure);
+  expect(failures.length).toBeGreaterThan(3);
+  const survivors = Object.values(lab.view().containers).filter(({ host }) => host !== 'swarm-worker1');
+  const names = survivors.flatMap(({ taskId, networks }) => [taskId, ...Object.values(networks)]);
+  expect(
+    failures.flatMap(({ stops }) => stops).filter(({ taskId, address }) => names.includes(taskId ?? address)),
+  ).toEqual([]);
+});
