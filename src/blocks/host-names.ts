@@ -3,7 +3,7 @@ import type { BlockCommand } from './page.ts';
 import { hostNamePattern, isAddress } from '../lab/script/added-hosts.ts';
 import { nearest } from '../text/nearest.ts';
 import { listedAddresses } from './addresses.ts';
-import { commandsOf, createsSwarm, joinsSwarm, loginTarget, type Page } from './commands.ts';
+import { commandsOf, createsSwarm, joinsSwarm, loginTarget, needsManager, type Page } from './commands.ts';
 
 /* Finds the names of hosts in a page's prompts, commands, samples and prose. */
 
@@ -82,6 +82,33 @@ function isMisspelled(name: string, known: readonly string[]): boolean {
 /** In prose, only a name with a role and a number is certainly a host's. */
 const nameInProse = /(?<![\w./<-])[\w-]*(?:manager|master|mgr|worker|wrk)[-_]?\d{1,2}(?![\w>-]|\.\w)/g;
 
+const nameWithRole = /(?<![\w./<-])([\w-]+[-_])(?:manager|master|mgr|worker|wrk)(?![\w>-]|\.\w)/g;
+const [loginBefore, loginAfter] = [
+  /\b(?:log ?(?:in|on)|ssh|sign in) ?(?:in)?(?:to)? \W?$/i,
+  /^\W?[에로] ?(?:접속|로그인)/,
+];
+
+/**
+ * The hosts among the names with a role but no number. Unlike `cert-manager`, `prod-manager` is one if the reader is to
+ * log in to it, or if the page also has `prod-1`.
+ */
+const unnumberedHosts = (text: string, known: readonly string[]): string[] =>
+  [...text.matchAll(nameWithRole)].flatMap(({ 0: name, 1: stem, index }) => {
+    const isLogin =
+      loginBefore.test(text.slice(Math.max(0, index - 20), index)) ||
+      loginAfter.test(text.slice(index + name.length, index + name.length + 10));
+    return isLogin || known.some((host) => host.startsWith(stem!) && /^\d+$/.test(host.slice(stem!.length)))
+      ? name
+      : [];
+  });
+
+/** The host to which a page first logs in, if it has been on a manager until then. */
+function hostAfterManager(commands: readonly BlockCommand[]): string | undefined {
+  const login = commands.findIndex(({ text }) => loginTarget(text) !== undefined);
+  const hasManaged = commands.slice(0, Math.max(login, 0)).some(({ text }) => needsManager(text));
+  return hasManaged ? loginTarget(commands[login]!.text) : undefined;
+}
+
 /** The hosts that a page mentions. The first is the one that creates the swarm, and undefined if the page doesn't name it. */
 export function mentionedHosts(page: Page, pageText: string): [string | undefined, ...string[]] {
   const commands = commandsOf(page);
@@ -104,16 +131,16 @@ export function mentionedHosts(page: Page, pageText: string): [string | undefine
       .filter((name) => !isMisspelled(name ?? '', [...inventory])),
     ...inventory,
     ...page.flatMap((block) => block?.lead.match(nameInProse) ?? []),
-  ];
-  const names = [...new Set(mentioned)]
-    .filter((name): name is string => name !== undefined && hostNamePattern.test(name))
+  ].filter((name) => name !== undefined);
+  const names = [...new Set([...mentioned, ...unnumberedHosts(pageText, mentioned)])]
+    .filter((name) => hostNamePattern.test(name))
     .sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
-  const joining = hostsOf(joinsSwarm);
+  const elsewhere = [...hostsOf(joinsSwarm), hostAfterManager(commands)];
   const first = [
     ...hostsOf(createsSwarm),
     listed.find(({ isLeader }) => isLeader)?.name,
     names.find(isManagerName),
-    names.find((name) => !isWorkerName(name) && !joining.includes(name)),
+    names.find((name) => !isWorkerName(name) && !elsewhere.includes(name)),
   ].find((name) => name !== undefined && names.includes(name));
   // A later page of a series may only name node3, which is no reason to make it the manager.
   const isGuess =
