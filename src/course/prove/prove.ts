@@ -2,7 +2,7 @@ import { restartsHost, runsUntilStopped } from '../../blocks/commands.ts';
 import { advanceTo } from '../../lab/index.ts';
 import { prove, solvedBefore, type Problem } from '../../lessons/formats/exercise/prove.ts';
 import { endless, type LabWork } from '../../lessons/run/local-lab.ts';
-import { reviewedStep, reviewTasks } from '../../lessons/model/review-task.ts';
+import { reviewTasks } from '../../lessons/model/review-task.ts';
 import type { Lesson, ShownBlock, Step } from '../../lessons/model/schema.ts';
 import { startOf } from '../../lessons/model/starts.ts';
 import type { Folder } from '../files/folder.ts';
@@ -38,14 +38,16 @@ export async function proveSolutions(lesson: Lesson, folder: Folder): Promise<vo
   mistakes.throwIfAny();
 }
 
-/** The problems of the variants of a lesson's review task. */
+/** The problems of the variants of a lesson's steps. */
 export async function proveVariants(lesson: Lesson): Promise<{ path: Path; message: string }[]> {
-  const step = reviewedStep(lesson);
-  if (!step?.variants) return [];
   const problems = [];
-  for (const [i, task] of reviewTasks(lesson).entries())
-    for (const problem of await finish(prove({ lesson: task, run: [] })))
-      problems.push({ path: ['steps', step.id, 'variants', i], message: explain(problem, task).message });
+  for (const step of lesson.steps.filter(({ variants }) => variants))
+    for (const [i, task] of reviewTasks(lesson, step).entries()) {
+      // The variant's own ID is ours, so the author wouldn't know it.
+      const name = `step "${step.id}", variant ${i + 1}`;
+      for (const problem of await finish(prove({ lesson: task, run: [] })))
+        problems.push({ path: ['steps', step.id, 'variants', i], message: explain(problem, task, name).message });
+    }
   return problems;
 }
 
@@ -60,7 +62,7 @@ export async function finish<T>(work: LabWork<T>): Promise<T> {
  * Which list of `lab.yaml` a problem belongs to, and its message. Positions in the lesson's own lists are of no use: one
  * entry can become several checks, the lesson's files add actions to its set-up, and a solution may come from the text.
  */
-function explain({ place, what, taskError }: Problem, { steps, setup, kind }: Lesson): Explanation {
+function explain({ place, what, taskError }: Problem, { steps, setup, kind }: Lesson, stepName?: string): Explanation {
   const [, index, list = 'setup', item] = /^(?:steps\[(\d+)\]\.)?(\w+)(?:\[(\d+)\]|\..+)?$/.exec(place) ?? [];
   const step = index === undefined ? undefined : steps[Number(index)];
   const action = (list === 'solution' ? step?.solution : step ? step.setup : setup)?.[Number(item)];
@@ -73,7 +75,7 @@ function explain({ place, what, taskError }: Problem, { steps, setup, kind }: Le
     return { path: [list === 'solution' ? 'solutions' : list], message: `${subject}: ${reason}`, command };
   return {
     path: ['steps', step.id, list],
-    message: `step "${step.id}", ${subject}: ${reason}`,
+    message: `${stepName ?? `step "${step.id}"`}, ${subject}: ${reason}`,
     command,
     step,
   };

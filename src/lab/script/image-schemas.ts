@@ -76,7 +76,7 @@ export const imageSchema = z.strictObject({
   tags: optional(listOf(z.string(), phrase('wanted.tags')), 'The tags that exist. By default, any tag can be pulled.'),
   webApp: optional(
     webApp,
-    'Runs a small web application, which uses PostgreSQL and Redis if `DB_HOST` and `CACHE_HOST` are set. Of the other fields, only `tags` and `startsIn` then apply.',
+    'Runs a small web application, which uses PostgreSQL and Redis if `DB_HOST` and `CACHE_HOST` are set. Its `port` is 8080 by default. `answers`, `log` and `exit` do not apply.',
   ),
 } satisfies Record<keyof OwnImage, Schema>);
 

@@ -9,9 +9,8 @@ export const reviewedStep = (lesson: Lesson): Step | undefined =>
       review && !hasDrills({ checks }) && solution.some((action) => asCommand(lesson, action)),
   );
 
-/** A lesson's review task in each of its variants, as lessons of one step. Empty if the lesson has none. */
-export function reviewTasks(lesson: Lesson): Lesson[] {
-  const reviewed = reviewedStep(lesson);
+/** A step in each of its variants, as lessons of one step. By default it's the review task, if the lesson has one. */
+export function reviewTasks(lesson: Lesson, reviewed = reviewedStep(lesson)): Lesson[] {
   if (!reviewed) return [];
   const { steps, revisions: _revisions, removed: _removed, ...rest } = lesson;
   const prepared = steps.slice(0, steps.indexOf(reviewed));

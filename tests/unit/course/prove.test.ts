@@ -97,8 +97,38 @@ const withVariant = (words: string): Files => ({
 
 test('a variant that its solution leaves unsolved is reported at its line', async () => {
   await expect(prove(withVariant('{ replicas: replica }'))).rejects.toThrow(
-    /^[^\n]*lab\.yaml:13: step "create-2", solution .*unknown flag: --replica/,
+    /^[^\n]*lab\.yaml:13: step "create", variant 2, solution .*unknown flag: --replica/,
   );
+});
+
+test("so is one of a step that isn't the review task", async () => {
+  const files = { 'scaling/lab.yaml': `${lab}    variants:\n      - { replicas: replica }\n` };
+  await expect(prove(files)).rejects.toThrow(/lab\.yaml:11: step "create", variant 1, solution .*unknown flag/);
+});
+
+test.each([
+  ['secret', '{ secret: db_pasword, exists: false }', 'db_pasword. Did you mean "db_password"?'],
+  ['secret', '{ service: web, without-secret: db_pasword }', 'db_pasword. Did you mean "db_password"?'],
+  ['network', '{ never: { network: bakend } }', 'bakend. Did you mean "backend"?'],
+])('a check on a misspelled %s guards nothing: %s', async (kind, check, message) => {
+  const setup =
+    'setup:\n  - echo x | docker secret create db_password -\n  - docker network create -d overlay backend\n';
+  const changed =
+    setup + lab.replace('checks:\n', `checks:\n      - ${check.replace('{ never', '{ id: gone, never')}\n`);
+  const words = check.includes('never') ? '<Check id="gone" unmet="No.">It never exists</Check>\n\n' : '';
+  const files = { 'scaling/lab.yaml': changed, 'scaling/en.mdx': text.replace('</Step>', `${words}</Step>`) };
+  await expect(prove(files)).rejects.toThrow(`never has a ${kind} ${message}`);
+});
+
+test("a web app listens on its image's port, and fields that it would ignore are mistakes", async () => {
+  const withApp = (more: string): Files => ({
+    'scaling/lab.yaml': `images:\n  team/app: { webApp: { title: App }, ${more} }\n${lab}`.replace(
+      '\nsteps:',
+      '\nsetup:\n  - docker run -d -p 3000:3000 team/app; sleep 1; curl -f localhost:3000\nsteps:',
+    ),
+  });
+  expect(await prove(withApp('port: 3000'))).toEqual([]);
+  await expect(prove(withApp('port: 3000, log: Ready'))).rejects.toThrow(/lab\.yaml:\d: images: `log` has no effect/);
 });
 
 test.each([

@@ -1,11 +1,4 @@
-import {
-  Errno,
-  type HttpRequest,
-  type HttpResponse,
-  type OwnImage,
-  type Process,
-  type WebApp,
-} from '../../host/index.ts';
+import { Errno, type HttpRequest, type HttpResponse, type Process, type WebApp } from '../../host/index.ts';
 import type { Co } from '../../sim/index.ts';
 import { askRedis } from '../redis/client.ts';
 import { AppError, AppServer, text } from '../shared/app-server.ts';
@@ -101,5 +94,5 @@ class Server extends AppServer {
   }
 }
 
-export const runWebApp = (self: Process, app: WebApp, version: string, { startsIn = 0 }: OwnImage): Co<number> =>
-  new Server(self, app, version).run(`${app.title} ${version}`, 8080, startsIn);
+export const runWebApp = (self: Process, app: WebApp, version: string, port: number, startsIn = 0): Co<number> =>
+  new Server(self, app, version).run(`${app.title} ${version}`, port, startsIn);

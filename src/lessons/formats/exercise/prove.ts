@@ -7,7 +7,7 @@ import type { Action, Lesson } from '../../model/schema.ts';
 import { say, type Text } from '../../../i18n/text.ts';
 import { begin, perform, solve, solvePrepared } from '../../run/walkthrough.ts';
 import { watchCaptions, type CaptionWatch } from '../../run/watch-captions.ts';
-import { misspelledServices, onlyQuestionLeft } from './idle-checks.ts';
+import { KnownNames, onlyQuestionLeft } from './idle-checks.ts';
 import type { Exercise } from './index.ts';
 
 /** The virtual time for which a step is left alone, to check that it does not solve itself. */
@@ -37,9 +37,28 @@ const neverShown: Text = {
 };
 const unsolved: Text = { ko: '해법을 실행해도 맞지 않아요: {why}', en: 'not met by the solution: {why}' };
 
+const ignoredByApp: Text = {
+  ko: '{image}에는 `webApp`이 있어서 `{field}` 필드가 적용되지 않아요. 둘 중 하나를 지우세요',
+  en: '`{field}` has no effect on {image}, which has a `webApp`. Remove one of them',
+};
+const onePortOnly: Text = {
+  ko: '{image}의 `webApp`은 포트를 하나만 열어요. `port`에 하나만 적으세요',
+  en: 'the `webApp` of {image} listens on only one port, so give `port` a single number',
+};
+
+/** The fields of the author's images that a `webApp` leaves without effect. */
+const ignoredFields = ({ own }: Lesson): Problem[] =>
+  Object.entries(own?.images ?? {}).flatMap(([image, described]) => {
+    if (!described.webApp) return [];
+    const ignored = (['answers', 'log', 'exit'] as const).filter((field) => described[field] !== undefined);
+    const sentences = ignored.map((field) => say(ignoredByApp, { image, field }));
+    if ([described.port].flat().length > 1) sentences.push(say(onePortOnly, { image }));
+    return sentences.map((what) => ({ place: 'images', what }));
+  });
+
 /** Works through an exercise as a reader would, and finds steps that fail, and checks that don't do their job. */
 export function* prove(exercise: Provable): LabWork<Problem[]> {
-  const problems: Problem[] = [];
+  const problems = ignoredFields(exercise.lesson);
   const lab = localLabFor(exercise.lesson, exercise.lesson.id);
   try {
     yield* goThrough(exercise, lab, problems);
@@ -98,13 +117,8 @@ function* goThrough({ lesson, run, checkPlaces }: Provable, lab: LocalLab, probl
           what: say(failed, { exit, line: errorLine(stderr || stdout) }),
         });
   };
-  const services = new Set<string>();
-  lab.lab.output.subscribe(({ type }) => {
-    if (type !== 'patch') return;
-    const { swarm, otherSwarms = [] } = lab.view;
-    for (const each of [swarm, ...otherSwarms])
-      for (const { name } of Object.values(each?.services ?? {})) services.add(name);
-  });
+  const names = new KnownNames();
+  lab.lab.output.subscribe(({ type }) => type === 'patch' && names.note(lab.view));
   const setup = lesson.setup ?? [];
   note('setup', setup, yield* lab.run(perform(lesson, setup, 'setup', lab.view)));
   note('run', run, yield* lab.run(perform(lesson, run, 'run', lab.view)));
@@ -148,11 +162,11 @@ function* goThrough({ lesson, run, checkPlaces }: Provable, lab: LocalLab, probl
         problems.push({ place: at, what, ...(taskError && { taskError }) });
     }
   }
-  // After a failure, a service may be missing for that reason.
+  // After a failure, an object may be missing for that reason.
   if (problems.length > 0) return;
   for (const [i, step] of lesson.steps.entries())
     for (const [n, check] of step.checks.entries())
-      for (const what of misspelledServices(check, step, [...services])) {
+      for (const what of names.misspelledIn(check, step)) {
         const place = checkPlaces?.[i]?.[n] ?? `steps[${i}].checks[${n}]`;
         if (!problems.some((each) => each.place === place && each.what.en === what.en)) problems.push({ place, what });
       }
