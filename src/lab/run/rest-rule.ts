@@ -7,7 +7,7 @@ import type { View } from '../view/view.ts';
  * The events that may run after an input. The first lasts an idle swarm of three for an hour, and a crash loop for some
  * twenty minutes. Visitors would spend it after every input, and a project's test replays all that for each drill.
  */
-const budget = { alone: 10_000, withVisitors: 1500 };
+const budget = { alone: 10_000, withVisitors: 1000 };
 /** Nothing postpones a rest for longer than this after an input. */
 const longestWait: Micros = hour;
 
@@ -33,8 +33,10 @@ export class RestRule {
     lab.output.subscribe((message) => {
       if (message.type === 'script.line') this.renew();
       else if (message.type === 'command') this.#running.set(message.terminal, message.id);
-      else if (message.type === 'command.done')
+      else if (message.type === 'command.done') {
+        this.#waitedUntil = lab.cluster.clock.steps;
         for (const [terminal, id] of this.#running) if (id === message.id) this.#running.delete(terminal);
+      }
     });
   }
 

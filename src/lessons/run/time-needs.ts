@@ -1,15 +1,21 @@
 import { withParts, type Judgement, type Predicate } from '../checks/predicate.ts';
 
-/** The view doesn't show what changes a file or a command's result, which may be a cron job. */
-const dependsOnTime = ({ measuresTime, probe }: Predicate): boolean =>
-  measuresTime ?? (probe !== undefined && probe.type !== 'printed' && probe.type !== 'drill');
+const measuresTime = (check: Predicate): boolean => withParts(check).some((part) => part.measuresTime);
+
+/** Such a check is tried again at intervals, once the step's other checks hold. */
+const isRetried = (check: Predicate): boolean =>
+  withParts(check).some(({ probe }) => probe?.type === 'command' || probe?.type === 'port');
 
 /** Returns a function that tells from the results of a step's checks whether one of them is waiting for time to pass. */
 export function timeNeedsOf(checks: readonly Predicate[]): (verdicts: readonly Judgement[]) => boolean {
-  const isTimed = checks.map((check) => withParts(check).some(dependsOnTime));
-  // A drill that fails to run is tried again a second later.
-  return (verdicts) =>
-    verdicts.some(({ met, waitsForOthers, result }, i) =>
-      result ? !result.drill : !met && !waitsForOthers && isTimed[i],
+  const [timed, retried] = [checks.map(measuresTime), checks.map(isRetried)];
+  const isManual = checks.map(({ question, probe }) => question !== undefined || probe?.type === 'drill');
+  return (verdicts) => {
+    const waits = verdicts.some(({ met, waitsForOthers, result }, i) =>
+      // A drill that fails to run is tried again a second later.
+      result ? !result.drill : !met && !waitsForOthers && timed[i],
     );
+    const unmet = [...verdicts.keys()].filter((i) => !verdicts[i]!.met && !isManual[i]);
+    return waits || (unmet.length > 0 && unmet.every((i) => retried[i]));
+  };
 }
