@@ -2,7 +2,7 @@ import { acrossProfiles, pageProfile } from './course-storage.ts';
 import { localStore, tabStore } from './safe-store.ts';
 
 /*
- * A visit is a sign-in that lasts for as long as one of its tabs shows the site. Only those tabs have it, in
+ * A visit is a sign-in that lasts for as long as one of its tabs runs. Only those tabs have it, in
  * `sessionStorage`. The browser has just its ID, so beginning a visit ends the one before. Visit.astro has the half that
  * runs on every page.
  */
@@ -12,6 +12,8 @@ export interface Visit {
   readonly id: string;
   /** The profile whose work its tabs show. */
   readonly profile: string;
+  /** When it last changed, in milliseconds since 1970. Of two tabs' copies, the later one counts. */
+  readonly changed?: number;
 }
 
 const key = (): string => acrossProfiles('swarmbox:visit');
@@ -25,9 +27,10 @@ export function currentVisit<V extends Visit>(): V | undefined {
 /** Begins a visit, or changes it in all of its tabs. Returns false if storage is blocked or full. */
 export function storeVisit(visit: Visit & Readonly<Record<string, unknown>>): boolean {
   stopAsking();
-  if (!tabStore.writeJson(key(), visit) || !localStore.writeText(key(), visit.id)) return false;
+  const stored = { ...visit, changed: Math.max(Date.now(), (currentVisit()?.changed ?? 0) + 1) };
+  if (!tabStore.writeJson(key(), stored) || !localStore.writeText(key(), visit.id)) return false;
   const tabs = new BroadcastChannel(key());
-  tabs.postMessage(visit);
+  tabs.postMessage(stored);
   tabs.close();
   return true;
 }
@@ -39,8 +42,8 @@ export function endVisit(): boolean {
 }
 
 /**
- * Keeps this tab from joining another tab's visit. Call it before taking a key out of the address, since joining
- * reloads the page. Returns false if that has already begun, so the key has to stay there.
+ * Keeps this tab from reloading to join another tab's visit. Call it before taking a key out of the address.
+ * Returns false if that has already begun, so the key has to stay there.
  */
 export function stopAsking(): boolean {
   const dataset = globalThis.document?.documentElement.dataset ?? {};

@@ -4,7 +4,7 @@ import { localStore, tabStore } from '../../../../ui/storage/safe-store.ts';
 
 /*
  * The results on the board of a class without a server. They have learners' names and marks, so they only outlast
- * the tab on a computer that the teacher has said is theirs. Visit.astro drops them from a tab that is reopened later.
+ * the tab on a computer that the teacher has said is theirs. Visit.astro drops them from a tab that has stopped.
  */
 
 const names = ['swarmbox:hand-ins', 'swarmbox:shift-marks'] as const;
@@ -73,8 +73,6 @@ export class StoredResults<R extends Row> {
   store(isRemembered: boolean): boolean {
     const [place, other] = isRemembered ? [localStore, tabStore] : [tabStore, localStore];
     const rows = this.rows.peek();
-    // An earlier tab's time of leaving mustn't count for this one.
-    localStore.writeText(acrossProfiles('swarmbox results left'), undefined);
     return (
       place.writeJson(this.#key, rows.length > 0 ? this.#format.write(rows) : undefined) &&
       other.writeText(this.#key, undefined)

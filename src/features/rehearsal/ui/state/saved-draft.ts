@@ -7,7 +7,7 @@ import { tabStore } from '../../../../ui/storage/safe-store.ts';
 
 /*
  * Keeps the rehearsal page's inputs and report across reloads. Passwords are left out, but no search finds them all. So the
- * rest goes into sessionStorage, which ends with the tab and which no other tab can read.
+ * rest goes into sessionStorage, which no other tab can read. Visit.astro drops it once the tab has stopped.
  */
 
 const key = (): string => inCourse('swarmbox:rehearsal:3');
