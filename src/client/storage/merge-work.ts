@@ -2,7 +2,8 @@ import * as z from 'zod/mini';
 import { count, read } from '../../validation/read.ts';
 import { mergeProgress, storedProgress } from '../../lessons/model/progress.ts';
 import { jsonIn } from '../../text/json.ts';
-import { markedStep, startsWith, stepsIn } from '../script.ts';
+import type { Script } from '../../lab/index.ts';
+import { isByLearner, markedStep, startsWith, stepsIn } from '../script.ts';
 import type { KeyValueStore, LabTransaction } from './backend.ts';
 import { applyWrite } from './lab-write.ts';
 import { progressKey, progressPrefix } from './progress-store.ts';
@@ -31,33 +32,47 @@ export function mergeValues(key: string, preferred: string, other: string): stri
 const addsNothing = (name: string, lab: SavedLab, own: SavedLab): boolean =>
   isSolutionKey(name) || (startsWith(own, lab) && own.now >= lab.now);
 
-/** Whether `addLab` would put a lab in the place of this browser's own. */
+/** Whether a lab has got to a step. A lab has the marks of all steps before its own. */
+export const hasReached = ({ lines }: Script, step: string | undefined): boolean =>
+  step === undefined || stepsIn(lines).includes(step);
+
+const ownWork = ({ header, lines }: Script): Script => ({ header, lines: lines.filter(isByLearner) });
+
+/** Whether a learner would go back by changing from the other lab to this one: in the lesson, or within its step. */
+function isBehind(lab: Script, other: Script): boolean {
+  const step = stepsIn(other.lines).at(-1);
+  if (stepsIn(lab.lines).at(-1) !== step) return !hasReached(lab, step);
+  const isSolved = ({ lines }: Script): boolean =>
+    step !== undefined && lines.some(({ input }) => markedStep(input, 'goal') === step);
+  if (isSolved(lab) !== isSolved(other)) return isSolved(other);
+  const [less, more] = [ownWork(lab), ownWork(other)];
+  return less.lines.length < more.lines.length && startsWith(more, less);
+}
+
+/** Whether a lab takes the place of this browser's own: if it's further along, or as far and newer. */
 export const supersedes = (name: string, lab: SavedLab & { saved: number }, own: SavedLab): boolean =>
-  !parseEarlierKey(name) && !addsNothing(name, lab, own) && lab.saved > (own.saved ?? 0);
+  !parseEarlierKey(name) &&
+  !addsNothing(name, lab, own) &&
+  !isBehind(lab, own) &&
+  (isBehind(own, lab) || lab.saved > (own.saved ?? 0));
 
 /**
- * Adds another browser's lab. The newer of two is opened from now on, and the other becomes an earlier lab.
- * @param isPreferred it's opened even if it's the older one
+ * Adds another browser's lab. Of two, the one that `supersedes` the other is opened from now on, and the other becomes
+ * an earlier lab. Returns whether that has happened to either.
+ * @param place the step at which the learner is. A lab that hasn't reached it is never opened.
  */
 export async function addLab(
   labs: LabTransaction,
   name: string,
   lab: SavedLab & { saved: number },
-  isPreferred = false,
-): Promise<void> {
+  place?: string,
+): Promise<boolean> {
   const own = await labs.get(name);
-  const earlier = parseEarlierKey(name);
-  if (!own) await labs.put(name, lab);
-  else if (addsNothing(name, lab, own)) return;
-  else if (earlier) await applyWrite(labs, { name: earlier.name, as: 'earlier', lab });
-  else await applyWrite(labs, { name, as: 'current', lab }, !isPreferred);
-}
-
-/** Whether a lab has solved a step that this browser's progress lacks. */
-export function solvesMore(values: KeyValueStore, lesson: string, { lines }: SavedLab): boolean {
-  const { steps } = storedProgress(values.get(progressKey(lesson)), lesson);
-  const goals = lines.flatMap(({ input }) => markedStep(input, 'goal') ?? []);
-  return goals.some((step) => steps[step] !== 'solved' && steps[step] !== 'shown');
+  if (own && addsNothing(name, lab, own)) return false;
+  const opens = hasReached(lab, place) && (!own || supersedes(name, lab, own));
+  if (opens) return applyWrite(labs, { name, as: 'current', lab });
+  if (own && startsWith(own, lab)) return false;
+  return applyWrite(labs, { name: parseEarlierKey(name)?.name ?? name, as: 'earlier', lab });
 }
 
 /** Makes a lesson open at the last step that began in its lab. */

@@ -1,10 +1,11 @@
 import * as z from 'zod/mini';
 import { isPlain } from '../../lab/script/guards.ts';
+import { storedProgress } from '../../lessons/model/progress.ts';
 import { count, read } from '../../validation/read.ts';
 import { fromText, SharingError, toText } from '../../sharing/index.ts';
 import type { TabChannel } from './autosave.ts';
 import type { LabStore } from './lab-store.ts';
-import { addLab, mergeValues, placeAtStepOf, solvesMore } from './merge-work.ts';
+import { addLab, hasReached, mergeValues, placeAtStepOf } from './merge-work.ts';
 import { importedKeys } from './named-imports.ts';
 import { progressKey, progressPrefix } from './progress-store.ts';
 import { isSolutionKey, parseEarlierKey, type SavedLab } from './saved-lab.ts';
@@ -85,13 +86,14 @@ export const ownerOfWork = (source: string, course = ''): string | undefined => 
 export interface ImportResult {
   readonly lessons: number;
   readonly labs: number;
+  /** How often there were two labs for one place, so that one has become an earlier lab. */
+  readonly rivals: number;
   readonly skipped: readonly { readonly name: string; readonly cause: unknown }[];
 }
 
 /**
- * Adds the work in a file to this browser. If both have a lab of the same name, the newer one is opened from now on, or
- * the file's if it has solved further steps. The other becomes an earlier lab. A lab that cannot be added does not keep
- * the rest from being added.
+ * Adds the work in a file to this browser. It never moves the learner back: see `addLab`. A lab that cannot be added
+ * does not keep the rest from being added.
  *
  * @param tabs hear of each lab that has taken the place of theirs
  * @throws WorkFileError if the file as a whole cannot be read; StorageError if not even the progress can be stored
@@ -106,32 +108,33 @@ export async function importWork(
   const { values } = store;
   const { imported, skipped } = await unpack(file.labs);
   const begun = values.keys();
-  const isLesson = (name: string): boolean => progressKey(name) in file.stored;
-  const further = [...imported].filter(([name, lab]) => isLesson(name) && solvesMore(values, name, lab));
+  const places = new Map(
+    [...imported.keys()].map((name) => [name, storedProgress(values.get(progressKey(name)), name).at]),
+  );
   for (const [key, value] of Object.entries(file.stored)) {
     const own = values.get(key);
     if (draftKeyOf(key)) await addDraft(values, key, value);
     else values.set(key, own === undefined ? value : mergeValues(key, own, value));
   }
   const keys = await store.read((own) => importedKeys(own, imported)).catch(() => undefined);
-  let labs = 0;
+  let [labs, rivals] = [0, 0];
   for (const [name, lab] of imported)
     try {
       const key = keys?.get(name) ?? name;
-      const isPreferred = further.some(([each]) => each === name);
-      const [before, after] = await store.update(async (all) => {
-        const own = await all.get(key);
-        await addLab(all, key, lab, isPreferred);
-        return [own, (await all.get(key))!] as const;
-      });
-      if (before && before.saved !== after.saved) tabs?.postMessage(key);
+      const place = places.get(name);
+      const [before, isRival, after] = await store.update(
+        async (all) => [await all.get(key), await addLab(all, key, lab, place), await all.get(key)] as const,
+      );
+      if (before && before.saved !== after?.saved) tabs?.postMessage(key);
       // The place may have come from the other browser than the lab, and the lesson would then build a new cluster.
-      if (begun.includes(progressKey(key))) placeAtStepOf(values, key, after);
+      if (after && begun.includes(progressKey(key)) && hasReached(after, place)) placeAtStepOf(values, key, after);
+      if (isRival) rivals++;
       if (!parseEarlierKey(name) && !isSolutionKey(name) && !hasCurrentLab(name, file.labs)) labs++;
     } catch (cause) {
       skipped.push({ name, cause });
     }
-  return { lessons: Object.keys(file.stored).filter((key) => key.startsWith(progressPrefix)).length, labs, skipped };
+  const lessons = Object.keys(file.stored).filter((key) => key.startsWith(progressPrefix)).length;
+  return { lessons, labs, rivals, skipped };
 }
 
 async function unpack(labs: z.infer<typeof workFile>['labs']) {

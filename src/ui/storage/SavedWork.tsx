@@ -38,12 +38,12 @@ function SavedWork({ locale }: { locale: Locale }): JSX.Element {
         !confirm(fill(owner ? w.otherOwner : w.noOwner, { name, owner: owner ?? '' }))
       )
         return setSaid('');
-      const { skipped, ...added } = await importWork(store, source, coursePrefix(), tabs);
+      const { skipped, rivals, ...added } = await importWork(store, source, coursePrefix(), tabs);
       const problems = Object.entries(w.skipped).flatMap(([why, text]) => {
         const names = skipped.filter(({ cause }) => reasonOf(cause) === why).map(({ name }) => name);
         return names.length > 0 ? [fill(text, { names: names.join(', ') })] : [];
       });
-      setSaid([fill(w.opened, added), ...problems].join(' '));
+      setSaid([fill(w.opened, added), ...(rivals > 0 ? [w.rivals] : []), ...problems].join(' '));
       dispatchEvent(new Event('swarmbox:imported'));
     } catch (error) {
       if (error instanceof EncodingError) setSaid(w.faults.encoding);

@@ -17,8 +17,10 @@ const header = headerOf(topologyOf({ nodes: 1, managers: 1, swarm: true }), 'nod
 const second = 1_000_000;
 const keys = (data: string): Input => ({ type: 'terminal.input', terminal: 'tab:swarm-manager', data });
 
+const mark = (name: string): Input => ({ type: 'mark', name });
+
 function labWith(saved: number, inputs: readonly Input[]): SavedLab {
-  const all: Input[] = [{ type: 'mark', name: 'step two' }, ...inputs];
+  const all: Input[] = [mark('step one'), mark('step two'), ...inputs];
   const lines = all.map((input, seq) => ({ at: header.start + seq * second, seq, input }));
   return { header, lines, now: header.start + (lines.length + 60) * second, saved };
 }
@@ -55,7 +57,12 @@ test('all work moves to another browser in one file', async () => {
 
   const to = newBrowser();
   // Windows programs save files with a byte-order mark and their own line ends.
-  expect(await importWork(to, `\ufeff${file.replaceAll('\n', '\r\n')}`)).toEqual({ labs: 1, lessons: 1, skipped: [] });
+  expect(await importWork(to, `\ufeff${file.replaceAll('\n', '\r\n')}`)).toEqual({
+    labs: 1,
+    lessons: 1,
+    rivals: 0,
+    skipped: [],
+  });
   expect(storedProgress().steps).toEqual({ one: 'solved' });
   expect(localStorage.getItem('starlight-theme')).toBe('dark');
   expect(typedIn(await to.load('nodes'))).toEqual(['한글\r']);
@@ -91,6 +98,46 @@ test('an older lab that has solved further steps opens, at its own step, and ope
   await importWork(to, file, '', { postMessage: (name) => told.push(name) });
   expect([typedIn(await to.load('nodes')), await typedEarlier(to)]).toEqual([['theirs'], ['ours']]);
   expect([storedProgress().at, told]).toEqual(['three', ['nodes']]);
+});
+
+test.each([
+  ['is at an earlier step', [keys('ours'), mark('step three'), mark('step four')], [keys('theirs')], 'four'],
+  [
+    'has solved a step that was skipped here',
+    [mark('step three'), keys('ours')],
+    [keys('theirs'), mark('goal two')],
+    'three',
+  ],
+  ['has yet to solve the step', [keys('ours'), mark('goal two')], [keys('theirs')], 'two'],
+  [
+    'has less of the same work',
+    [keys('theirs'), keys('ours')],
+    [keys('theirs'), { type: 'terminal.close', terminal: 't' }],
+    'two',
+  ],
+  ['is of a revision with other steps', [mark('step new'), keys('ours')], [mark('step old'), keys('theirs')], 'new'],
+] satisfies [string, Input[], Input[], string][])(
+  'a newer lab that %s moves nobody back',
+  async (_, ours, theirs, at) => {
+    const file = await fileOf(await browserWith({ nodes: labWith(9, theirs) }, { ...newProgress('nodes'), at: 'two' }));
+    const to = await browserWith({ nodes: labWith(5, ours) }, { ...newProgress('nodes'), at });
+    expect(await importWork(to, file)).toMatchObject({ rivals: 1 });
+    expect([await to.load('nodes'), storedProgress().at]).toEqual([labWith(5, ours), at]);
+    expect(await typedEarlier(to)).toEqual(['theirs']);
+  },
+);
+
+test.each([
+  ['four', undefined, 'four'],
+  ['two', ['theirs'], 'three'],
+])('without a lab, a learner at step %s only moves forward', async (at, typed, next) => {
+  const theirs = labWith(9, [keys('theirs'), mark('step three')]);
+  const file = await fileOf(await browserWith({ nodes: theirs }, { ...newProgress('nodes'), at: 'three' }));
+  const to = await browserWith({}, { ...newProgress('nodes'), at });
+  await importWork(to, file);
+  const opened = await to.load('nodes');
+  expect([opened && typedIn(opened), storedProgress().at]).toEqual([typed, next]);
+  expect(await typedEarlier(to)).toEqual(typed ? [] : ['theirs']);
 });
 
 test('a named lab whose name means another lab here gets a number, only once', async () => {
@@ -156,7 +203,7 @@ test('a file of an earlier release is imported whole', async () => {
   // Commit 8a87251 wrote this file. Learners keep such files, so never regenerate it.
   const file = readFileSync(new URL('earlier-work-file.json', import.meta.url), 'utf8');
   const to = newBrowser();
-  expect(await importWork(to, file)).toEqual({ labs: 2, lessons: 1, skipped: [] });
+  expect(await importWork(to, file)).toEqual({ labs: 2, lessons: 1, rivals: 0, skipped: [] });
   expect(storedProgress().steps).toEqual({ one: 'solved' });
   expect(localStorage.getItem('starlight-theme')).toBe('dark');
   expect(typedIn(await to.load('nodes'))).toEqual(['echo 한글\r']);

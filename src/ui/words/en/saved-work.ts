@@ -11,6 +11,8 @@ export const savedWork = {
   noOwner:
     "This file doesn't say whose work it is. If you add it, it counts as {name}'s, and that can't be undone. Is it yours?",
   opened: 'Imported {labs} {labs|lab|labs} and your progress in {lessons} {lessons|lesson|lessons}.',
+  rivals:
+    'Where you already had work, you continue with whichever is further along, or else newer. The other is under Earlier labs in the Lab menu.',
   notWritten: "The file couldn't be created, because your browser is blocking access to your saved work.",
   notSaved: 'The file has everything except these labs, which are damaged: {names}.',
   skipped: {

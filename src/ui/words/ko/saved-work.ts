@@ -12,6 +12,8 @@ export const savedWork: typeof en.savedWork = {
   noOwner:
     '이 파일에는 누구의 작업인지 적혀 있지 않아요. 가져오면 {name} 님의 작업이 되고 되돌릴 수 없어요. 본인 파일이 맞나요?',
   opened: '수업 {lessons}개의 진도와 실습 {labs}개를 가져왔어요.',
+  rivals:
+    '이미 하던 실습은 진도가 더 나간 쪽에서, 진도가 같으면 최근에 한 쪽에서 이어져요. 다른 쪽은 실습 메뉴의 이전 실습에 있어요.',
   notWritten: '브라우저가 저장된 기록을 읽지 못하게 막고 있어서 파일을 만들 수 없어요.',
   notSaved: '손상된 실습은 빼고 파일에 저장했어요: {names}.',
   skipped: {

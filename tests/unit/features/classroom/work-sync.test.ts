@@ -16,6 +16,12 @@ import { classIn, header, typed } from './people-class.ts';
 const keysIn = (lab: SavedLab | undefined) =>
   lab?.lines.map(({ input }) => ('data' in input ? input.data : '')).join('');
 
+function labAt(steps: readonly string[], keys: string, saved: number): SavedLab {
+  const marks = steps.map((step) => ({ at: header.start, input: { type: 'mark', name: `step ${step}` } as const }));
+  const lines = [...marks, ...typed(keys)].map((line, seq) => ({ ...line, seq }));
+  return { header, lines, now: header.start + 1000, saved };
+}
+
 async function twoDevices() {
   const { join, post, database } = await classIn(openSqlite(':memory:'));
   const { id, token } = await join('Ann');
@@ -74,6 +80,34 @@ test('after offline work on both devices, the newer lab opens and the other is a
   await b.save('newer', 2);
   await settle();
   for (const each of [a, b]) expect([await each.keys(), await each.earlier()]).toEqual(['newer', ['older']]);
+});
+
+test.each(['a', 'b'] as const)(
+  'a lab that is further along opens on both, even if it’s older (%s sends first)',
+  async (first) => {
+    const devices = await twoDevices();
+    const { a, b, settle } = devices;
+    await a.store.update((labs) => labs.put('jobs', labAt(['one', 'two'], 'further', 1)));
+    await b.store.update((labs) => labs.put('jobs', labAt(['one'], 'newer', 2)));
+    await devices[first].sync.exchange();
+    await settle();
+    expect([await a.keys(), await b.keys(), await b.earlier()]).toEqual(['further', 'further', ['newer']]);
+  },
+);
+
+test('a merge of two learners keeps the lab that is further along', async () => {
+  const { join, post, code, key } = await classIn(openSqlite(':memory:'));
+  const [from, into] = [await join('Ann'), await join('Ann')];
+  const stores = [labAt(['one'], 'newer', 2), labAt(['one', 'two'], 'further', 1), undefined].map((lab, i) => {
+    const store = new LabStore(new MemoryBackend());
+    return { lab, store, sync: new WorkSync({ store, post, token: (i === 0 ? from : into).token }) };
+  });
+  for (const { lab, store, sync } of stores) {
+    if (lab) await store.update((labs) => labs.put('jobs', lab));
+    else await post('merge', { code, key, learner: from.id, into: into.id });
+    await sync.exchange();
+  }
+  expect(keysIn(await stores[2]!.store.load('jobs'))).toBe('further');
 });
 
 test('only the device whose unsent work was set aside has to say so', async () => {

@@ -35,7 +35,8 @@ export async function receive(receiver: Receiver, entry: WorkEntry, known: Synce
   return { version, ...valueFingerprint(body) };
 }
 
-async function labIn(body: string): Promise<(SavedLab & { saved: number }) | undefined> {
+/** The lab in an entry; undefined if it was deleted. @throws SharingError */
+export async function labIn(body: string): Promise<(SavedLab & { saved: number }) | undefined> {
   const packed = readLabBody(body);
   if (!packed) return undefined;
   const { script, until } = await fromText(packed.text);

@@ -1,6 +1,7 @@
-import { mergeValues } from '../../../../client/storage/merge-work.ts';
+import { mergeValues, supersedes } from '../../../../client/storage/merge-work.ts';
 import { isSolutionKey } from '../../../../client/storage/saved-lab.ts';
 import { isValueName, readLabBody, sumOfVersions, type WorkEntry } from '../../model/work/entries.ts';
+import { labIn } from '../../model/work/receive.ts';
 import { actionsOf, condition, rowsOf, statement, type Database, type Statement } from '../database.ts';
 import { haveRivalMarks, mergedAdjustments } from '../marks/adjustments.ts';
 import { mergedRecords } from '../records.ts';
@@ -26,10 +27,13 @@ const liveColumns = [
 
 const savedAt = (body: string): number => readLabBody(body)?.saved ?? -1;
 
-function mergedBody({ name, body }: WorkEntry, kept: string | undefined): string {
+async function mergedBody({ name, body }: WorkEntry, kept: string | undefined): Promise<string> {
   if (kept === undefined) return body;
   if (isValueName(name)) return mergeValues(name, kept, body);
-  return !isSolutionKey(name) && savedAt(body) > savedAt(kept) ? body : kept;
+  if (isSolutionKey(name)) return kept;
+  const [lab, own] = await Promise.all([body, kept].map((each) => labIn(each).catch(() => undefined)));
+  // Of a lab that was deleted or can't be read, at most the time is known.
+  return (lab && own ? supersedes(name, lab, own) : savedAt(body) > savedAt(kept)) ? body : kept;
 }
 
 /** The board goes on with the lab of whoever was seen last. That learner's lab also stays if both have one of a lesson. */
@@ -65,6 +69,9 @@ export async function mergeLearners(database: Database, code: string, fromId: st
     if (await haveRivalMarks(database, fromId, intoId)) throw new Refused('marks differ');
     const [moved, kept] = [await workOf(fromId), await workOf(intoId)];
     const bodies = new Map(kept.map(({ name, body }) => [name, body]));
+    const merged = await Array.fromAsync(moved, async (entry) =>
+      entryStatement(intoId, entry.name, await mergedBody(entry, bodies.get(entry.name))),
+    );
     const statements = [
       condition(
         `DELETE FROM learners WHERE id = $1 AND batch = $2 AND token_hash = $3 AND ${versionSum('$1')} = $4
@@ -89,7 +96,7 @@ export async function mergeLearners(database: Database, code: string, fromId: st
       ...liveStatements(from, into),
       mergedAdjustments(fromId, intoId),
       ...(await mergedRecords(database, fromId, intoId)),
-      ...moved.map((entry) => entryStatement(intoId, entry.name, mergedBody(entry, bodies.get(entry.name)))),
+      ...merged,
       statement('INSERT INTO tokens (hash, learner) VALUES ($1, $2)', from.token_hash, intoId),
       ...['tokens', 'submissions', 'lti_users'].map((table) =>
         statement(`UPDATE ${table} SET learner = $2 WHERE learner = $1`, fromId, intoId),
