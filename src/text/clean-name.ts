@@ -1,11 +1,14 @@
 /** Letters without a shape, which Unicode does not count as invisible. */
 const blanks = /[\u115f\u1160\u2800\u3164\uffa0]/g;
 
+/** The most characters of a person's name. */
+export const maxNameLength = 60;
+
 /**
  * A name as it can be shown: on one line, without invisible characters and stacked accents, `longest` characters at most.
  * Empty where nothing is left.
  */
-export function cleanName(name: string, longest = 24): string {
+export function cleanName(name: string, longest = maxNameLength): string {
   const visible = name
     .normalize('NFC')
     .replaceAll(/\s+/g, ' ')

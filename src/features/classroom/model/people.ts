@@ -1,10 +1,10 @@
-import { cleanName } from '../../../text/clean-name.ts';
+import { cleanName, maxNameLength } from '../../../text/clean-name.ts';
 import type { Identity } from './protocol.ts';
 
 /* Messages about the people in a class. */
 
-/** The most characters of a name that a teacher gives, and of each detail in an `Identity`. */
-export const personLimits = { name: 60, detail: 200 } as const;
+/** The most characters of a name, and of each detail in an `Identity`. */
+export const personLimits = { name: maxNameLength, detail: 200 } as const;
 
 export interface RosterPerson {
   readonly name: string;
@@ -29,6 +29,9 @@ export const nameKey = (name: string): string =>
     .replace(/^([가-힣]+),/, '$1')
     .replace(/^([^,]+),([^,]+)$/, '$2$1')
     .replaceAll(' ', '');
+
+/** A name as earlier releases stored it, if its owner had typed it. */
+export const shortened = (name: string): string => cleanName(name, 24);
 
 /** A name without the number that the second person with it has been given. */
 export const unnumbered = (name: string): string => name.replace(/ \d+$/, '');

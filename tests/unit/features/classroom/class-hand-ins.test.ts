@@ -1,4 +1,5 @@
 import { beforeEach, expect, test, vi } from 'vitest';
+import { codeOf } from '../../../../src/features/classroom/model/hand-in-code.ts';
 import { readHandIn, writeHandIn } from '../../../../src/features/classroom/model/hand-in-file.ts';
 import { advanceTo, createLab, headerOf, type FromLab, type LabPort } from '../../../../src/lab/index.ts';
 import { asCommand } from '../../../../src/lessons/model/actions.ts';
@@ -227,4 +228,23 @@ test('cancelling closes the lab that is replaying, starts no other, and leaves t
   await checking;
   expect(board.rows.value.map(({ state }) => state)).toEqual(['notChecked', 'notChecked']);
   expect([events, queue.count.value]).toEqual([['open', 'close'], undefined]);
+});
+
+test('a corrected name survives a reload and the same chat, and reaches the CSV', () => {
+  const chat = `[09/01/2027, 10:31:07] Jo Pak: ${codeOf({ lesson: 1, revision: 1, steps: ['solved'], hints: 0 })}`;
+  const board = newBoard();
+  board.addCodes(chat, () => [lesson]);
+  board.rename(board.rows.value[0]!.key, ' Jo  Pak ');
+  const reloaded = newBoard();
+  reloaded.addCodes(chat, () => [lesson]);
+  expect(reloaded.rows.value).toMatchObject([{ name: 'Jo Pak' }]);
+  expect(csvOf(reloaded.rows.value, [lesson], w)).toMatch(/^"?Jo Pak"?,/m);
+});
+
+test('a name that is corrected while its file is being checked stays', async () => {
+  const board = newBoard();
+  const checking = drop(board, fileWith(intact));
+  board.rename(board.rows.value[0]!.key, 'Ann Lee');
+  await checking;
+  expect(board.rows.value).toMatchObject([{ name: 'Ann Lee', checked: [steps[0]] }]);
 });

@@ -130,7 +130,7 @@ test('names lose invisible characters, but keep emoji and the letters of every s
   expect(cleanName('  A\u200b\u200d\u2060d\u00ada\n\t ')).toBe('Ada');
   expect(cleanName('\u202egnp.exe')).toBe('gnp.exe');
   expect(cleanName(`Z${'\u0301'.repeat(50)}`).length).toBeLessThan(5);
-  expect(cleanName('x'.repeat(500))).toHaveLength(24);
+  expect(cleanName('x'.repeat(500))).toHaveLength(60);
   expect(cleanName('\u3164\u2800')).toBe('');
 });
 

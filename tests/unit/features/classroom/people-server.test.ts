@@ -88,6 +88,14 @@ describe.each(all)('$name', ({ open }) => {
       await expect(post(name, { ...fields, ...stranger })).rejects.toThrow('no such learner');
   });
 
+  test('a long name stays whole, and is recognized by what an earlier release kept of it', async () => {
+    const { join, post, code } = await classIn(await open());
+    const [whole, cut] = ['Maria del Carmen Fernández de la Vega', 'Hubert Blaine Wolfeschlegelsteinhausen'];
+    expect((await join(whole)).name).toBe(whole);
+    await join(cut.slice(0, 24));
+    for (const name of [whole, cut]) expect(await post('name-taken', { code, name })).toEqual({ isTaken: true });
+  });
+
   test('a roster adds only new people, all or none', async () => {
     const { classes, database, code, key, join, ask, rows, links } = await classIn(await open());
     await join('ann lee');

@@ -1,5 +1,5 @@
 import { cleanName } from '../../../../text/clean-name.ts';
-import { nameKey, personLimits, type RosterOutcome, type RosterPerson } from '../../model/people.ts';
+import { nameKey, shortened, personLimits, type RosterOutcome, type RosterPerson } from '../../model/people.ts';
 import { maxLearners } from '../../model/protocol.ts';
 import { matchPeople } from '../../model/roster/match.ts';
 import { condition, rowsOf, statement, type Database, type Statement } from '../database.ts';
@@ -144,7 +144,6 @@ export async function editLearner(database: Database, code: string, id: string, 
 /** @throws Refused if the class is locked, so that only those who could join learn who is in it */
 export async function isNameTaken(database: Database, code: string, name: string): Promise<boolean> {
   if (!(await classRow(database, code)).door_open) throw new Refused('door closed');
-  // A name is shortened when its owner types it, but not when it comes from a roster.
-  const keys = new Set([nameKey(name), nameKey(cleanName(name))]);
+  const keys = new Set([nameKey(name), nameKey(shortened(name))]);
   return (await membersOf(database, code)).some((member) => member.removed === null && keys.has(nameKey(member.name)));
 }

@@ -16,6 +16,7 @@ import { LessonTable } from './learners/LessonTable.tsx';
 import { loadLesson } from '../../../../ui/lab/start/load-lesson.ts';
 import { FileProgress } from './FileProgress.tsx';
 import { readHandInFile } from './read-hand-ins.ts';
+import { RowName } from './RowName.tsx';
 import { ShiftTables } from './ShiftTable.tsx';
 import { StepCells } from './learners/StepCells.tsx';
 import type { LessonChoice } from '../teach/LessonOptions.tsx';
@@ -121,7 +122,9 @@ export function HandInBoard({ locale, lessons }: { locale: Locale; lessons: read
         <LessonTable key={`${lesson.id} ${lesson.revision}`} {...{ w, lesson }} last={w.result}>
           {own.map((row) => (
             <tr key={row.key}>
-              <th scope="row">{row.name}</th>
+              <th scope="row">
+                <RowName locale={locale} name={row.name} onRename={(name) => handIns.rename(row.key, name)} />
+              </th>
               <StepCells w={w} states={stepStatesOf(row, lesson)} />
               <td>
                 {resultOf(row, rows, w)}
@@ -131,7 +134,7 @@ export function HandInBoard({ locale, lessons }: { locale: Locale; lessons: read
           ))}
         </LessonTable>
       ))}
-      <ShiftTables locale={locale} rows={shifts.rows.value} />
+      <ShiftTables locale={locale} rows={shifts.rows.value} onRename={({ key }, name) => shifts.rename(key, name)} />
     </div>
   );
 }

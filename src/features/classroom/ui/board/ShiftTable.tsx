@@ -16,6 +16,7 @@ import { classShiftWords } from '../../../on-call/words/index.ts';
 import { classWords } from '../../words/index.ts';
 import { Icon } from '../../../../ui/controls/icons.tsx';
 import { saveFile } from '../../../../ui/controls/save-file.ts';
+import { RowName } from './RowName.tsx';
 
 export interface ShiftRow extends ShiftMarks {
   /** What a live class calls the shift. */
@@ -24,15 +25,22 @@ export interface ShiftRow extends ShiftMarks {
   readonly working?: LearnerProgress['shift'] | undefined;
 }
 
+interface Props<R extends ShiftRow> {
+  readonly locale: Locale;
+  readonly rows: readonly R[];
+  /** Only where the names come from files. */
+  readonly onRename?: ((row: R, name: string) => void) | undefined;
+}
+
 /** A table of marks for each shift, and a button that saves them all. */
-export function ShiftTables({ locale, rows }: { locale: Locale; rows: readonly ShiftRow[] }): JSX.Element | null {
+export function ShiftTables<R extends ShiftRow>({ locale, rows, onRename }: Props<R>): JSX.Element | null {
   const w = classShiftWords[locale];
   if (rows.length === 0) return null;
   const save = (): void => saveFile('swarmbox-shift-marks.csv', toCsv(marksTable(rows, locale)), 'text/csv');
   return (
     <>
       {[...new Set(rows.map(({ shift }) => shift))].map((id) => (
-        <ShiftTable key={id} {...{ locale, id }} rows={rows.filter(({ shift }) => shift === id)} />
+        <ShiftTable key={id} {...{ locale, id, onRename }} rows={rows.filter(({ shift }) => shift === id)} />
       ))}
       <div class="row">
         <button type="button" class="btn s" onClick={save}>
@@ -43,7 +51,7 @@ export function ShiftTables({ locale, rows }: { locale: Locale; rows: readonly S
   );
 }
 
-function ShiftTable({ locale, id, rows }: { locale: Locale; id: string; rows: readonly ShiftRow[] }): JSX.Element {
+function ShiftTable<R extends ShiftRow>({ locale, id, rows, onRename }: Props<R> & { id: string }): JSX.Element {
   const w = classShiftWords[locale];
   const caption = rows[0]!.title ?? fill(w.caption, { id });
   return (
@@ -67,7 +75,13 @@ function ShiftTable({ locale, id, rows }: { locale: Locale; id: string; rows: re
         <tbody>
           {rows.map((row, n) => (
             <tr key={n}>
-              <th scope="row">{row.name}</th>
+              <th scope="row">
+                {onRename ? (
+                  <RowName locale={locale} name={row.name} onRename={(name) => onRename(row, name)} />
+                ) : (
+                  row.name
+                )}
+              </th>
               <td class="num">
                 {row.isAbsent ? '–' : `${isSettled(row) ? scoreOf(row) : '?'} / ${row.grades.length}`}
               </td>

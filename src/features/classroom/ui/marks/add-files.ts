@@ -4,7 +4,7 @@ import { fill } from '../../../../ui/words/index.ts';
 import { formatShiftId } from '../../../on-call/model/shift/id.ts';
 import { shiftItem } from '../../model/marks/assignments.ts';
 import { labsOfLesson, labsOfShift } from '../../model/marks/file-labs.ts';
-import { nameKey, personLimits, unnumbered } from '../../model/people.ts';
+import { nameKey, shortened, personLimits, unnumbered } from '../../model/people.ts';
 import type { LearnerRow } from '../../model/protocol.ts';
 import { classWords, markWords } from '../../words/index.ts';
 import { readHandInFile } from '../board/read-hand-ins.ts';
@@ -19,9 +19,10 @@ export interface FileOutcome {
   readonly choices?: readonly { readonly person: Person; readonly choose: () => Promise<FileOutcome> }[];
 }
 
-/** Names in files are shortened, and may lack the number that tells namesakes apart. */
+/** Either name may be shortened, and the one in a file may lack the number that tells namesakes apart. */
 const mayBe = ({ name }: Person, named: string): boolean =>
-  [name, cleanName(name), unnumbered(name)].some((form) => nameKey(form) === nameKey(named));
+  [name, shortened(name), unnumbered(name)].some((form) => nameKey(form) === nameKey(named)) ||
+  nameKey(name) === nameKey(shortened(named));
 
 /** Stores hand-in files with the class, each for the person whom it names. */
 export async function* addFiles(

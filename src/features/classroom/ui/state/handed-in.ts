@@ -8,14 +8,11 @@ import { fill } from '../../../../ui/words/index.ts';
 import { momentText } from '../term/dates.ts';
 import { cancellableTools } from './cancellable-tools.ts';
 import { FileQueue } from './file-queue.ts';
-import { StoredResults } from './stored-results.ts';
+import { StoredResults, type Row } from './stored-results.ts';
 
 /* What learners handed in to the board of a class without a server. */
 
-export interface HandIn extends Omit<FileGrade, 'state'> {
-  /** The same for a file or code that comes twice. */
-  readonly key: string;
-  readonly name: string;
+export interface HandIn extends Row, Omit<FileGrade, 'state'> {
   /** The lesson's ID. */
   readonly lesson: string;
   /** The revision of the lesson that was solved; absent for the first. */
@@ -86,7 +83,7 @@ export class HandIns extends StoredResults<HandIn> {
     const result = cancelled.aborted
       ? undefined
       : await gradeLessonFile(file, cancellableTools(this.#tools, cancelled));
-    this.update(row.key, () => (cancelled.aborted ? { ...row, state: 'notChecked' } : { ...row, ...result }));
+    this.update(row.key, (now) => (cancelled.aborted ? { ...now, state: 'notChecked' } : { ...now, ...result }));
   }
 
   /** Adds the codes in a chat. `revisionsOf` finds all revisions of a lesson, oldest first, by its number in codes. */

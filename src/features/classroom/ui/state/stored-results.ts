@@ -1,4 +1,5 @@
 import { signal, type Signal } from '@preact/signals';
+import { cleanName } from '../../../../text/clean-name.ts';
 import { acrossProfiles } from '../../../../ui/storage/course-storage.ts';
 import { localStore, tabStore } from '../../../../ui/storage/safe-store.ts';
 
@@ -23,9 +24,12 @@ export function rememberResults(isOwn: boolean, all: readonly Pick<StoredResults
   if (all.every((results) => results.store(isOwn))) localStore.writeText(answerKey(), isOwn ? 'yes' : undefined);
 }
 
-interface Row {
+export interface Row {
   /** The same for a hand-in that comes twice. */
   readonly key: string;
+  readonly name: string;
+  /** The teacher has corrected the name. */
+  readonly isRenamed?: boolean;
 }
 
 /** How a list of rows is written in storage. */
@@ -33,6 +37,8 @@ interface Format<R> {
   read(stored: unknown): readonly R[];
   write(rows: readonly R[]): object;
 }
+
+const renamed = <R extends Row>(row: R, name: string): R => ({ ...row, name, isRenamed: true });
 
 function latestOfEach<R extends Row>(rows: readonly R[]): R[] {
   const latest = new Map(rows.map((row) => [row.key, row]));
@@ -55,9 +61,17 @@ export class StoredResults<R extends Row> {
     if (key === this.#key) this.rows.value = this.#load();
   }
 
-  /** A row takes the place of an older one with its key. */
+  /** A row takes the place of an older one with its key, but not that of a corrected name. */
   add(fresh: readonly R[]): void {
-    this.#set(latestOfEach([...this.rows.peek(), ...fresh]));
+    const corrected = new Map(this.rows.peek().flatMap(({ key, name, isRenamed }) => (isRenamed ? [[key, name]] : [])));
+    const named = fresh.map((row) => (corrected.has(row.key) ? renamed(row, corrected.get(row.key)!) : row));
+    this.#set(latestOfEach([...this.rows.peek(), ...named]));
+  }
+
+  /** Corrects the name in a row. An empty one changes nothing. */
+  rename(key: string, typed: string): void {
+    const name = cleanName(typed);
+    if (name !== '') this.update(key, (row) => renamed(row, name));
   }
 
   /** Changes a row, unless it has been cleared meanwhile. */
