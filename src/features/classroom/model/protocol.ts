@@ -246,7 +246,14 @@ export interface JoinAnswer {
 }
 
 /** What a ticket is redeemed for: a learner's token, or the key of a board. */
-export type Credentials = { readonly token: string } | { readonly code: string; readonly key: string };
+export type Credentials =
+  | { readonly token: string }
+  | {
+      readonly code: string;
+      readonly key: string;
+      /** The same for all of one person's launches from a platform. It opens nothing. */
+      readonly person: string;
+    };
 
 /** The answer to a batch. `resend`: lines before this batch are missing, from this number on. */
 export interface BatchAnswer {

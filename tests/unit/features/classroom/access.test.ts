@@ -7,11 +7,15 @@ import { readBoardAddress, writeBoardAddress } from '../../../../src/features/cl
 import { BoardState } from '../../../../src/features/classroom/ui/state/board.ts';
 import {
   dropKey,
+  forgetClass,
   keepClass,
   ownClasses,
   rememberClass,
 } from '../../../../src/features/classroom/ui/state/own-classes.ts';
 import type { Database } from '../../../../src/features/classroom/server/database.ts';
+import { storedMembership } from '../../../../src/features/classroom/ui/state/membership.ts';
+import { switchTo } from '../../../../src/features/classroom/ui/state/people.ts';
+import { serverPassword } from '../../../../src/features/classroom/ui/state/server-password.ts';
 import { memoryStorage } from '../../ui/memory-storage.ts';
 import { kinds } from './databases.ts';
 import { classIn, header } from './people-class.ts';
@@ -193,5 +197,59 @@ describe("the teacher's browser", () => {
     expect(ownClasses()).toMatchObject([{ key: assistant }]);
     expect(inAnotherTab()).toMatchObject([{ key }]);
     expect([dropKey({ code, key }), ownClasses()]).toEqual([undefined, []]);
+  });
+
+  const lmsKey = `lms-${newKey}`;
+  const opened = () => ownClasses().map(({ code }) => code);
+
+  test.each([
+    ['a teacher’s second link', { key: 'first' }, { key: 'second' }, ['b', 'a']],
+    ['the same person’s second launch', { key: lmsKey, person: 'tess' }, { key: lmsKey, person: 'tess' }, ['b', 'a']],
+    ['someone else’s launch', { key: lmsKey, person: 'tess' }, { key: lmsKey, person: 'tom' }, ['b']],
+    ['an assistant’s link', { key: 'first' }, { key: 'assistant-second' }, ['b']],
+  ])('after %s, has the right boards', (_, first, second, codes) => {
+    withStorage();
+    keepClass({ code: 'a', ...first });
+    const id = localStorage.getItem('swarmbox:visit');
+    keepClass({ code: 'b', ...second });
+    // Other tabs are signed out when the ID changes.
+    expect([opened(), localStorage.getItem('swarmbox:visit') === id]).toEqual([codes, codes.length > 1]);
+  });
+
+  test('keeps the other boards when one is remembered, refused or gets a lab, but not after signing out', () => {
+    withStorage();
+    for (const code of ['a', 'b', 'c', 'd']) keepClass({ code, key: code });
+    rememberClass('a', true);
+    dropKey({ code: 'b', key: 'b' });
+    const member = { code: 'a', id: 'own', token: 'token', name: 'Teacher', heard: 0, isRemembered: true };
+    switchTo({ profile: '', name: member.name, member });
+    expect([opened(), storedMembership()?.id]).toEqual([['d', 'c', 'a'], 'own']);
+    forgetClass('c');
+    expect(opened()).toEqual(['a']);
+  });
+
+  test('opens the one board that an earlier release has stored for a visit', () => {
+    withStorage();
+    localStorage.setItem('swarmbox:visit', 'teacher a');
+    const board = { code: 'a', key: 'a', started: 1, isRemembered: false };
+    sessionStorage.setItem('swarmbox:visit', JSON.stringify({ id: 'teacher a', profile: '', board }));
+    keepClass({ code: 'b', key: 'b' });
+    dropKey({ code: 'a', key: 'a' });
+    expect([opened(), sessionStorage.getItem('swarmbox:visit')!.includes('"key":"a"')]).toEqual([['b'], false]);
+  });
+
+  test('keeps the password of the server’s link for other pages, until a sign-out or a learner’s sign-in', () => {
+    withStorage();
+    const passwordAt = (hash: string): string => {
+      vi.stubGlobal('location', { hash });
+      return serverPassword();
+    };
+    vi.stubGlobal('history', { replaceState: vi.fn() });
+    keepClass({ code: 'a', key: 'a' });
+    for (const leave of [() => forgetClass('a'), () => switchTo({ profile: 'ann', name: 'Ann' })]) {
+      expect(['#password=secret', ''].map(passwordAt)).toEqual(['secret', 'secret']);
+      leave();
+      expect(passwordAt('')).toBe('');
+    }
   });
 });

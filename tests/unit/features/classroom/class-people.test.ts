@@ -168,3 +168,10 @@ test.each([
   expect(arrival).toEqual({ person: learner('Ann'), path: '' });
   expect(post.mock.calls.map(([route]) => route)).toEqual(routes);
 });
+
+test('a long name finds the work that an earlier release has stored under its first 24 characters', () => {
+  const name = 'Maria del Carmen Fernández de la Vega';
+  switchTo({ profile: 'cut', name: name.slice(0, 24) });
+  switchTo({ profile: 'whole', name: `${name} Sanz` });
+  expect([name, `${name} Sanz`].map((each) => personNamed(each)?.profile)).toEqual(['cut', 'whole']);
+});

@@ -155,7 +155,8 @@ export class LtiTool {
       return `join/#${new URLSearchParams({ ticket, ...(assignment && { to: assignment.path }) })}`;
     }
     void this.#importRoster(platform, code, launch.namesroleservice?.context_memberships_url);
-    return `join/#ticket=${await issueTicket(key, { code, key: staffKey })}`;
+    const person = await key.secret(`person ${idOf(platform)} ${launch.sub}`);
+    return `join/#ticket=${await issueTicket(key, { code, key: staffKey, person })}`;
   }
 
   /** The board then also lists those who haven't come yet. The teacher doesn't wait for it. */

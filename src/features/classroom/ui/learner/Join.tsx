@@ -24,7 +24,7 @@ function Join({ locale }: { locale: Locale }): JSX.Element {
   // Somebody who follows a link to another class, or a link that doesn't work, isn't looking for this home.
   const isHome = member !== undefined && (linked === undefined || codeFrom(linked) === member.code);
   const known = people();
-  const board = classVisit()?.board;
+  const board = classVisit()?.boards?.[0];
   const current = member && known.find((person) => person.member?.token === member.token);
   // A visitor who is still signed in is offered only their home.
   const listed = known.filter(

@@ -2,7 +2,10 @@ import { cleanName } from '../../../../text/clean-name.ts';
 import { acrossProfiles, pageProfile, switchProfile } from '../../../../ui/storage/course-storage.ts';
 import { localStore, tabStore } from '../../../../ui/storage/safe-store.ts';
 import { endVisit, storeVisit } from '../../../../ui/storage/visit.ts';
+import { shortened } from '../../model/people.ts';
 import { membershipKey, rememberedMembership, storedMembership, type Membership } from './membership.ts';
+import { ownClass } from './own-classes.ts';
+import { forgetServerPassword } from './server-password.ts';
 import { classVisit } from './sign-in.ts';
 
 /* The people who use this browser in a class. Each has a profile, which keeps their work apart. */
@@ -51,8 +54,11 @@ export const pagePerson = (): Person | undefined =>
 const comparable = (name: string): string => cleanName(name).normalize('NFKC').toLowerCase();
 
 /** Finds somebody who works without a class server. In a live class, a name never leads to anybody's work. */
-export const personNamed = (name: string): Person | undefined =>
-  storedList<Person>(peopleKey()).find((person) => !person.member && comparable(person.name) === comparable(name));
+export function personNamed(name: string): Person | undefined {
+  const find = (form: string): Person | undefined =>
+    storedList<Person>(peopleKey()).find((person) => !person.member && comparable(person.name) === comparable(form));
+  return find(name) ?? find(shortened(name));
+}
 
 /** All that the browser keeps about a learner who has signed out: enough to give their work back when they return. */
 interface ProfileOwner {
@@ -96,15 +102,16 @@ export function switchTo(person: Person | undefined): boolean {
   const member = person?.member && { ...person.member, profile: person.profile };
   const isForVisit = person !== undefined && (!member || isVisitor(person));
   const stays = isForVisit ? undefined : member;
-  // A teacher keeps their board when they open a lab of their own.
+  // A teacher keeps their boards when they open a lab of their own.
   const visit = classVisit();
-  const isTeacher = member?.profile === '' && visit?.board?.code === member.code;
+  const isTeacher = member?.profile === '' && visit?.boards !== undefined && ownClass(member.code) !== undefined;
+  if (person?.profile) forgetServerPassword();
   return (
     (!person || noteOwner(person)) &&
     storeList(person, person !== undefined && !isVisitor(person)) &&
     localStore.writeJson(membershipKey(), stays) &&
     switchProfile(stays?.profile ?? '') &&
-    (isForVisit
+    (isForVisit || isTeacher
       ? storeVisit({ id: person.profile || member!.id, ...(isTeacher && visit), ...person, member })
       : endVisit())
   );
@@ -114,7 +121,8 @@ export function switchTo(person: Person | undefined): boolean {
 export function signOut(person: Person): boolean {
   const isCurrent = storedMembership()?.token === person.member?.token;
   const visit = classVisit();
-  if (isCurrent && visit?.board) return storeVisit({ ...visit, name: undefined, member: undefined });
+  if (isCurrent && visit?.boards && isVisitor(person))
+    return storeVisit({ ...visit, name: undefined, member: undefined });
   return noteOwner(person) && (!isCurrent || switchTo(undefined)) && storeList(person, false);
 }
 

@@ -44,13 +44,22 @@ export interface OwnClass extends SignIn {
   readonly started: number;
   /** The key to try once the server refuses `key`. */
   readonly spareKey?: string | undefined;
+  /** Stands for whoever has launched it from an LMS. A link doesn't say whose it is. */
+  readonly person?: string | undefined;
 }
 
-/** One person's. Only a teacher with a lab of their own has both a board and a membership. */
+/** One person's. Only a teacher with a lab of their own has both boards and a membership. */
 interface ClassVisit extends Visit {
   readonly name?: string;
   readonly member?: Membership | undefined;
-  readonly board?: OwnClass;
+  /** The one that was stored last comes first. */
+  readonly boards?: readonly OwnClass[];
 }
 
-export const classVisit = (): ClassVisit | undefined => currentVisit<ClassVisit>();
+/** Earlier releases stored a single `board`. */
+export function classVisit(): ClassVisit | undefined {
+  const stored = currentVisit<ClassVisit & { readonly board?: OwnClass }>();
+  if (!stored?.board) return stored;
+  const { board, ...visit } = stored;
+  return { ...visit, boards: [board] };
+}

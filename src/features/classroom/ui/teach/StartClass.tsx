@@ -2,7 +2,6 @@ import { useEffect, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { Progress } from '../../../../ui/controls/Progress.tsx';
 import { siteRoot } from '../../../../ui/layout/site-root.ts';
-import { stopAsking } from '../../../../ui/storage/visit.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
 import { nextForLearners, type AgendaItem } from '../../../plans/model/agenda.ts';
 import { actionsToReach } from '../../model/agenda-actions.ts';
@@ -13,6 +12,7 @@ import { longestTerm, usualEnd } from '../../model/term.ts';
 import { classWords, termWords } from '../../words/index.ts';
 import { teacherFragment } from '../state/board-address.ts';
 import { keepClass, type Teacher } from '../state/own-classes.ts';
+import { keepServerPassword, serverPassword } from '../state/server-password.ts';
 import { useRequest } from '../state/use-request.ts';
 import { dateValue, endOfMinute } from '../term/dates.ts';
 import { LastDayField } from '../term/LastDayField.tsx';
@@ -33,23 +33,16 @@ function openBoard(teacher: Teacher): void {
   location.href = `../board/${keepClass(teacher, { isNew: true }) ? `#${teacher.code}` : teacherFragment(teacher)}`;
 }
 
-/** The password in the link that the server has printed. It leaves the address, which may end up on a projector. */
-function takeLinkedPassword(): string {
-  const password = new URLSearchParams(location.hash.slice(1)).get('password');
-  if (password !== null && stopAsking()) history.replaceState(null, '', location.pathname + location.search);
-  return password ?? '';
-}
-
 /** Creates a live class, or imports one. */
 export function StartClass({ locale, server, items, lesson }: Props): JSX.Element {
   const w = termWords[locale];
   const { maxDays = longestTerm, needsPassword, now = Date.now() } = server ?? {};
   const [idleDays, setIdleDays] = useState('');
   const [typedDay, setTypedDay] = useState<string>();
-  const [password, setPassword] = useState(takeLinkedPassword);
+  const [password, setPassword] = useState(serverPassword);
   const { isBusy, problem, progress, run } = useRequest(locale);
   useEffect(() => {
-    const follow = (): void => setPassword((typed) => takeLinkedPassword() || typed);
+    const follow = (): void => setPassword((typed) => serverPassword() || typed);
     addEventListener('hashchange', follow);
     return () => removeEventListener('hashchange', follow);
   }, []);
@@ -101,7 +94,10 @@ export function StartClass({ locale, server, items, lesson }: Props): JSX.Elemen
             required
             autocomplete="off"
             value={password}
-            onInput={(event) => setPassword(event.currentTarget.value)}
+            onInput={({ currentTarget: { value } }) => {
+              setPassword(value);
+              keepServerPassword(value);
+            }}
           />
         </label>
       )}
