@@ -2,7 +2,13 @@ import { expect, type BrowserContext, type Locator, type Page } from '@playwrigh
 import { codeOf } from '../../../src/features/classroom/model/hand-in-code.ts';
 import { connectToClass } from '../../../src/features/classroom/model/server-connection.ts';
 import type { Teacher } from '../../../src/features/classroom/ui/state/own-classes.ts';
-import { classWords, peopleWords, termWords } from '../../../src/features/classroom/words/index.ts';
+import {
+  classWords,
+  markWords,
+  peopleWords,
+  rosterWords,
+  termWords,
+} from '../../../src/features/classroom/words/index.ts';
 import { shiftWords } from '../../../src/features/on-call/words/index.ts';
 import { fill } from '../../../src/ui/words/index.ts';
 import { secretWords } from '../../../src/ui/words/sections/secret.ts';
@@ -120,6 +126,35 @@ test('a password is shown to the class only knowingly, and work can be removed a
   await ann.close();
 });
 
+test('a teacher reads a plan, starts two classes, and is offered no changes to the one that ends', async ({
+  page,
+  context,
+}) => {
+  await page.goto(teachLink(server));
+  await expect(page).toHaveURL(addressOf('teach/'));
+  await page.goto(addressOf('teach/half-day/'));
+  await page.goto(addressOf('teach/?plan=half-day'));
+  await startClass(page);
+  const second = await context.newPage();
+  await second.goto(teachLink(server));
+  await expect(second).toHaveURL(addressOf('teach/'));
+  await startClass(second);
+  await page.reload();
+  await expect(page.getByRole('timer')).toBeVisible();
+
+  const openTab = (tab: keyof typeof w.tabs): Promise<void> => page.getByRole('tab', { name: w.tabs[tab] }).click();
+  await openTab('settings');
+  for (const name of [w.end, w.endConfirm]) await button(page, name).click();
+  await expect(page.getByText(w.hasEnded)).toBeVisible();
+  await expect(page.getByRole('timer')).toHaveCount(0);
+  await openTab('marks');
+  await expect(page.getByText(w.record, { exact: true })).toBeVisible();
+  await expect(button(page, markWords.en.assign)).toHaveCount(0);
+  await openTab('live');
+  await button(page, w.guesses).click();
+  await expect(page.getByRole('dialog', { name: w.guesses })).toBeVisible();
+});
+
 test('Back doesn’t return to a board that was left a while ago', async ({ page, context }) => {
   const { code, key } = await post<Teacher>('create', { password: server.password });
   await page.goto(addressOf(`board/#${code}.${key}`));
@@ -148,8 +183,11 @@ test('Back doesn’t return to results that the board without a server had a whi
   await page.goto(addressOf('board/'));
   await page.getByLabel(w.chat).fill(`Ann: ${codeOf({ lesson: 1, revision: 1, steps: ['solved'], hints: 0 })}`);
   await button(page, w.codes).click();
+  await button(page, `${rosterWords.en.rename.action}: Ann`).click();
+  await page.getByRole('dialog').getByRole('textbox').fill('Ann Lee');
+  await button(page, rosterWords.en.save).click();
   await page.reload();
-  await expect(page.getByRole('rowheader', { name: 'Ann' })).toBeVisible();
+  await expect(page.getByRole('rowheader', { name: 'Ann Lee' })).toBeVisible();
   await page.goto(`http://localhost:${server.port}/class/health`);
   await context.clock.setFixedTime(Date.now() + 60_000);
   await page.goBack();

@@ -23,7 +23,7 @@ function labAt(steps: readonly string[], keys: string, saved: number): SavedLab 
 }
 
 async function twoDevices() {
-  const { join, post, database } = await classIn(openSqlite(':memory:'));
+  const { join, post, ask, database } = await classIn(openSqlite(':memory:'));
   const { id, token } = await join('Ann');
   const network = { losesReceipts: false, requests: [] as string[] };
   const device = () => {
@@ -58,7 +58,7 @@ async function twoDevices() {
   const settle = async () => {
     for (const { sync } of [a, b, a, b]) await sync.exchange();
   };
-  return { a, b, settle, network, database, id };
+  return { a, b, settle, network, ask, database, id };
 }
 
 test('a lab that was only opened gives way to work from elsewhere, even to an undo on a slow clock', async () => {
@@ -108,6 +108,20 @@ test('a merge of two learners keeps the lab that is further along', async () => 
     await sync.exchange();
   }
   expect(keysIn(await stores[2]!.store.load('jobs'))).toBe('further');
+});
+
+test('nothing is sent to a class that has ended, and everything once it’s reopened', async () => {
+  const { a, b, settle, network, ask } = await twoDevices();
+  await ask('end');
+  await a.save('late', 1);
+  for (let i = 0; i < 3; i++) {
+    await expect(a.sync.sendNews()).rejects.toThrow('class ended');
+    await expect(a.sync.exchange()).rejects.toThrow('class ended');
+  }
+  expect(network.requests.filter((name) => name === 'store-work')).toHaveLength(1);
+  await ask('term', { endsAt: 1_000_000 });
+  await settle();
+  expect(await b.keys()).toBe('late');
 });
 
 test('only the device whose unsent work was set aside has to say so', async () => {

@@ -21,6 +21,8 @@ export interface WorkList {
   /** The learner's ID and name, which change when the teacher merges or renames them. */
   readonly id: string;
   readonly name: string;
+  /** The class is read-only. */
+  readonly hasEnded: boolean;
   /** Left out if they add up to the sum that the page has sent, because it then knows them all. */
   readonly versions?: readonly Pick<WorkEntry, 'name' | 'version'>[];
 }

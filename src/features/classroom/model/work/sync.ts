@@ -44,6 +44,8 @@ export class WorkSync {
   readonly #unchecked = new Set<string>();
   /** The versions of labs that this page can't read, as when a newer release wrote them. */
   readonly #unreadable = new Map<string, number>();
+  /** Whether the class was read-only at the server's last answer. Nothing is sent until it has been reopened. */
+  #hasEnded = false;
   #last: Promise<unknown> = Promise.resolve();
 
   constructor(options: Options) {
@@ -90,7 +92,8 @@ export class WorkSync {
     await this.#labNames();
     const names = ledger.names();
     const known = sumOfVersions(names.flatMap((name) => ledger.get(name) ?? []));
-    const { versions, ...who } = await post<WorkList>('list-work', { token, known });
+    const { versions, hasEnded, ...who } = await post<WorkList>('list-work', { token, known });
+    this.#hasEnded = hasEnded;
     onIdentified?.(who);
     if (!versions) return;
     // A server that was restored from a backup lacks some entries.
@@ -183,8 +186,10 @@ export class WorkSync {
 
   async #send(batch: readonly Outgoing[]): Promise<boolean> {
     const { post, token } = this.#options;
+    if (this.#hasEnded) throw new RefusedByServer('class ended');
     const entries = batch.map(({ entry }) => entry);
     const receipts = await post<WorkReceipt[]>('store-work', { token, entries }).catch((error: unknown) => {
+      this.#hasEnded = error instanceof RefusedByServer && error.reason === 'class ended';
       // A proxy may accept less than the server does.
       if (error instanceof RefusedByServer && error.reason === 'too large')
         return batch.map((): WorkReceipt => 'too large');

@@ -41,7 +41,7 @@ export const entryStatement = (learner: string, name: string, body: string): Sta
 
 /** @param known the sum of the versions that the page knows */
 export async function listWork(database: Database, token: string, known: number, now: number): Promise<WorkList> {
-  const { id, name, seen, class: code } = await callerOf(database, token);
+  const { id, name, seen, class: code, ends_at } = await callerOf(database, token);
   // Someone who has only "My class" open is here, but no longer stuck on the last lab that they had open.
   if (seen === 0 || now - seen > seenEvery)
     await database.write(
@@ -55,8 +55,9 @@ export async function listWork(database: Database, token: string, known: number,
       [rowsOf(code)],
     );
   const [stored] = await database.read<{ total: number }>(`SELECT ${versionSum('$1')} AS total`, id);
-  if (stored?.total === known) return { id, name };
-  return { id, name, versions: await database.read('SELECT name, version FROM work WHERE learner = $1', id) };
+  const list = { id, name, hasEnded: ends_at <= now };
+  if (stored?.total === known) return list;
+  return { ...list, versions: await database.read('SELECT name, version FROM work WHERE learner = $1', id) };
 }
 
 /** The entries with these names, as far as they fit into one answer. */

@@ -116,11 +116,9 @@ export function ClassTools({ locale, board, lessons, playgroundHosts }: TabProps
         {paused ? w.resumeAll : w.pauseAll}
       </button>
       <MoreMenu id="class-menu" label={w.moreForClass}>
-        {lesson && (
-          <button type="button" class="btn s" onClick={() => setShowsGuesses(true)}>
-            {w.guesses}
-          </button>
-        )}
+        <button type="button" class="btn s" onClick={() => setShowsGuesses(true)}>
+          {w.guesses}
+        </button>
         {own ? (
           <ShowButton {...{ w, board }} learner={own} word={w.showOwn} />
         ) : (
@@ -129,11 +127,30 @@ export function ClassTools({ locale, board, lessons, playgroundHosts }: TabProps
           </button>
         )}
       </MoreMenu>
-      {showsGuesses && lesson && (
-        <Dialog locale={locale} title={w.guesses} onClose={() => setShowsGuesses(false)}>
-          <Guesses {...{ locale, lesson, lessons }} learners={board.rows.value.filter((row) => !row.teacher)} />
-        </Dialog>
-      )}
+      {showsGuesses && <GuessesDialog {...{ locale, board, lessons }} onClose={() => setShowsGuesses(false)} />}
     </div>
+  );
+}
+
+/** The one control that is left once the class has ended. */
+export function PastGuesses({ locale, board, lessons }: TabProps): JSX.Element {
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <div class="row tools-row class-tools">
+      <button type="button" class="btn s" aria-haspopup="dialog" onClick={() => setOpen(true)}>
+        {classWords[locale].guesses}
+      </button>
+      {isOpen && <GuessesDialog {...{ locale, board, lessons }} onClose={() => setOpen(false)} />}
+    </div>
+  );
+}
+
+function GuessesDialog(props: Pick<TabProps, 'locale' | 'board' | 'lessons'> & { onClose: () => void }): JSX.Element {
+  const { locale, board, lessons, onClose } = props;
+  const lesson = classLesson(board, lessons) ?? lessons[0]!;
+  return (
+    <Dialog locale={locale} title={classWords[locale].guesses} onClose={onClose}>
+      <Guesses {...{ locale, lesson, lessons }} learners={board.rows.value.filter((row) => !row.teacher)} />
+    </Dialog>
   );
 }

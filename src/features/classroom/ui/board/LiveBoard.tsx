@@ -87,7 +87,7 @@ export function LiveBoard({ teacher, address, onNavigate, ...course }: Props): J
     requestAnimationFrame(() => panel.current?.focus());
   };
   const offerDrop = ({ dataTransfer }: DragEvent): void => {
-    if (!takesFiles && !board.isAssistant && dataTransfer?.types.includes('Files')) select('marks');
+    if (!takesFiles && board.canLead && dataTransfer?.types.includes('Files')) select('marks');
   };
   const props: TabProps = { ...course, board, exporting, openTab };
   return (
@@ -102,7 +102,8 @@ export function LiveBoard({ teacher, address, onNavigate, ...course }: Props): J
             onSelect={select}
           />
         </div>
-        {board.lastingAction('shift')?.shift ? <ExamStatus {...props} /> : <AgendaBar {...props} />}
+        {!board.isReadOnly.value &&
+          (board.lastingAction('shift')?.shift ? <ExamStatus {...props} /> : <AgendaBar {...props} />)}
         <div class="row wrapping class-status">
           {raised && selected !== 'live' && (
             <button type="button" class="btn s expiring" onClick={() => openTab('live')}>

@@ -11,7 +11,7 @@ import { lessonOf } from '../state/board-lessons.ts';
 import { inBoardOrder } from '../state/board-order.ts';
 import { inEachRevision } from '../state/revisions.ts';
 import { staleAfter } from './ClassStatus.tsx';
-import { ClassTools } from './ClassTools.tsx';
+import { ClassTools, PastGuesses } from './ClassTools.tsx';
 import { Invitation } from './settings/Invitation.tsx';
 import { LearnerPanel } from './learners/LearnerPanel.tsx';
 import { LearnerTable } from './learners/LearnerTable.tsx';
@@ -43,7 +43,8 @@ function useChosen(code: string, learners: readonly LearnerRow[]): [LearnerRow |
 /** Everyone's progress beside one learner's cluster, below the controls for the whole class. */
 export const LiveTab = (props: TabProps): JSX.Element => (
   <>
-    {!props.board.isAssistant && !props.board.isReadOnly.value && <ClassTools {...props} />}
+    {!props.board.isAssistant &&
+      (props.board.isReadOnly.value ? <PastGuesses {...props} /> : <ClassTools {...props} />)}
     <Learners {...props} />
   </>
 );

@@ -9,6 +9,12 @@ export function PlanTab({ locale, board, lessons, plans }: TabProps): JSX.Elemen
   const w = agendaWords[locale];
   const agenda = board.agenda ?? { items: [], at: 0 };
   const { items, at } = agenda;
+  if (board.isReadOnly.value)
+    return (
+      <fieldset disabled>
+        <AgendaEditor {...{ locale, lessons, plans, agenda }} onChange={() => undefined} />
+      </fieldset>
+    );
   return (
     <>
       {items.length > 0 && (

@@ -29,12 +29,13 @@ interface Props {
 /** The board for the whole room. It shows how many learners are where, but never who they are. */
 export function Projector({ locale, board, lessons, onClose }: Props): JSX.Element {
   const w = agendaWords[locale];
-  const exam = board.lastingAction('shift');
+  const hasEnded = board.isReadOnly.value;
+  const exam = hasEnded ? undefined : board.lastingAction('shift');
   // An exam has a clock of its own, so the plan waits.
-  const agenda = exam?.shift ? undefined : board.agenda;
+  const agenda = hasEnded || exam?.shift ? undefined : board.agenda;
   const now = board.serverTime.value;
   const everyone = board.rows.value.filter(({ teacher }) => !teacher);
-  const learners = everyone.filter((row) => isAttending(row, now));
+  const learners = everyone.filter((row) => hasEnded || isAttending(row, now));
   const item = agenda?.items[agenda.at];
   const isInterlude = agenda !== undefined && item?.folder === undefined;
   const shown = isInterlude || exam?.shift ? undefined : classLesson(board, lessons);
@@ -52,7 +53,7 @@ export function Projector({ locale, board, lessons, onClose }: Props): JSX.Eleme
           locale={locale}
           code={board.teacher.code}
           joined={learners.length}
-          isLocked={!board.doorOpen.value}
+          isLocked={hasEnded || !board.doorOpen.value}
         />
       }
       label={[shown?.label, item?.who && planWords[locale].formats[item.who]].filter(Boolean).join(' · ')}

@@ -39,10 +39,12 @@ export function ExamTab(tab: TabProps): JSX.Element {
   const overridden = namesOf(({ override }) => override, exams);
   return (
     <>
-      <div class="exam-settings">
-        <ExamControls {...tab} />
-        <ExtraTime {...tab} />
-      </div>
+      {board.canLead && (
+        <div class="exam-settings">
+          <ExamControls {...tab} />
+          <ExtraTime {...tab} />
+        </div>
+      )}
       {unconfirmed.length > 0 && (
         <p class="caution" role="alert">
           {fill(examWords[locale].tooLate, { names: unconfirmed.join(', ') })}
@@ -52,7 +54,7 @@ export function ExamTab(tab: TabProps): JSX.Element {
         <p class="caution">{fill(examWords[locale].overridden, { names: overridden.join(', ') })}</p>
       )}
       <ShiftTables locale={locale} rows={results} />
-      <HandInFiles {...tab} gradebook={gradebook} />
+      {board.canLead && <HandInFiles {...tab} gradebook={gradebook} />}
     </>
   );
 }

@@ -13,7 +13,8 @@ interface Props {
   readonly assignments: readonly Assignment[];
   readonly rows: readonly GradebookRow[];
   readonly moment: Moment;
-  readonly onAssignment: (assignment: Assignment) => void;
+  /** Undefined if the assignments can't be changed. */
+  readonly onAssignment: ((assignment: Assignment) => void) | undefined;
   readonly onLearner: (id: string) => void;
 }
 
@@ -29,9 +30,13 @@ export function GradebookTable({ locale, assignments, rows, moment, onAssignment
             <th scope="col">{classWords[locale].learner}</th>
             {assignments.map((assignment) => (
               <th scope="col" key={assignment.item}>
-                <button type="button" aria-haspopup="dialog" onClick={() => onAssignment(assignment)}>
-                  {assignment.title[locale]}
-                </button>
+                {onAssignment ? (
+                  <button type="button" aria-haspopup="dialog" onClick={() => onAssignment(assignment)}>
+                    {assignment.title[locale]}
+                  </button>
+                ) : (
+                  assignment.title[locale]
+                )}
                 {!assignment.isExam && (
                   <small>
                     {assignment.due === undefined ? w.noDueDate : fill(w.due, { date: momentText(assignment.due) })}

@@ -93,8 +93,8 @@ function Item({
         <small key={i}>{`${i + 1}. ${gradeText(grade, locale)}`}</small>
       ))}
       <div class="row wrapping" ref={buttons}>
-        {opener('changeMark')}
-        {assignment.due !== undefined && opener('extend')}
+        {board.canLead && opener('changeMark')}
+        {board.canLead && assignment.due !== undefined && opener('extend')}
         {hasLab && (
           <button
             type="button"

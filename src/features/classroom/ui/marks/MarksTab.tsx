@@ -42,6 +42,7 @@ export function MarksTab(tab: TabProps): JSX.Element {
     );
   }).value;
   const endsAt = useComputed(() => board.news.value?.term.endsAt).value;
+  const { canLead } = board;
   const exam = board.lastingAction('shift')?.shift;
   const content = useMemo(
     () => ({
@@ -56,11 +57,11 @@ export function MarksTab(tab: TabProps): JSX.Element {
     () => (
       <GradebookTable
         {...content}
-        onAssignment={(edited) => setOpen({ is: 'form', edited })}
+        onAssignment={canLead ? (edited) => setOpen({ is: 'form', edited }) : undefined}
         onLearner={(id) => setOpen({ is: 'learner', id })}
       />
     ),
-    [content],
+    [content, canLead],
   );
   if (!book)
     return <p role="status">{gradebook.hasFailed.value ? classWords[locale].unsent : commonWords[locale].loading}</p>;
@@ -76,21 +77,25 @@ export function MarksTab(tab: TabProps): JSX.Element {
   return (
     <>
       <div class="row wrapping">
-        <button type="button" class="btn primary" ref={assignButton} onClick={() => setOpen({ is: 'form' })}>
-          {w.assign}
-        </button>
+        {canLead && (
+          <button type="button" class="btn primary" ref={assignButton} onClick={() => setOpen({ is: 'form' })}>
+            {w.assign}
+          </button>
+        )}
         {assignments.length > 0 && (
           <button type="button" class="btn" onClick={() => setOpen({ is: 'export' })}>
             {w.export}
           </button>
         )}
-        <p class="mute">
-          {assignments.length === 0
-            ? w.nothingAssigned
-            : assignments.some(({ points }) => points)
-              ? w.aboutPoints
-              : w.about}
-        </p>
+        {canLead && (
+          <p class="mute">
+            {assignments.length === 0
+              ? w.nothingAssigned
+              : assignments.some(({ points }) => points)
+                ? w.aboutPoints
+                : w.about}
+          </p>
+        )}
       </div>
       <DueAfterEnd {...{ locale, endsAt }} due={lastDeadline(book)} />
       {book.lms && (
@@ -101,7 +106,7 @@ export function MarksTab(tab: TabProps): JSX.Element {
         />
       )}
       {assignments.length > 0 && table}
-      {assignments.length < book.assignments.length && (
+      {canLead && assignments.length < book.assignments.length && (
         <div class="row wrapping">
           {w.withdrawn}
           {book.assignments
@@ -120,8 +125,8 @@ export function MarksTab(tab: TabProps): JSX.Element {
         </div>
       )}
       <ClassRecord {...tab} />
-      <HandInFiles {...tab} gradebook={gradebook} />
-      {open?.is === 'form' && (
+      {canLead && <HandInFiles {...tab} gradebook={gradebook} />}
+      {canLead && open?.is === 'form' && (
         <Dialog {...dialog} title={open.edited?.title[locale] ?? w.assign}>
           <AssignmentForm {...tab} {...{ assignments, onSaved }} edited={open.edited} />
         </Dialog>

@@ -69,14 +69,13 @@ export function People({ locale, board }: { locale: Locale; board: BoardState })
       {label}
     </button>
   );
-  const tasks = (['rename', 'merge', 'replace', 'remove'] as const).filter(
-    (task) => task !== 'merge' || rows.length > 1,
-  );
+  const isOffered = { rename: board.canLead, merge: board.canLead && rows.length > 1, replace: true, remove: true };
+  const tasks = (['rename', 'merge', 'replace', 'remove'] as const).filter((task) => isOffered[task]);
   return (
     <div class="people-tab">
       <p>{rows.length > 0 ? w.intro : w.nobody}</p>
       {isOnlyHere && <p class="warn">{classWords[locale].onlyHere}</p>}
-      <RosterImport {...{ locale, board }} onDone={(text) => setSaid({ text, takesFocus: true })} />
+      {board.canLead && <RosterImport {...{ locale, board }} onDone={(text) => setSaid({ text, takesFocus: true })} />}
       {rows.length > 0 && (
         <button type="button" class="btn" onClick={saveAll}>
           {w.saveLinks}

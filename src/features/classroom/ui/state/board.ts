@@ -59,6 +59,11 @@ export class BoardState {
     return roleOfKey(this.teacher.key) === 'assistant';
   }
 
+  /** Whether this board may direct the class: it's the teacher's, and the class hasn't ended. */
+  get canLead(): boolean {
+    return !this.isAssistant && !this.isReadOnly.value;
+  }
+
   /** Follows the class. Returns a function that stops it. */
   follow(): () => void {
     // Unlike the date, `performance.now()` does not jump when somebody sets the clock.

@@ -82,7 +82,7 @@ export function LearnerPanel({ locale, board, row, lesson, learners, now, onRemo
           ask={(from, lab) => board.labOf(id, from, lab)}
           every={1000}
           steps={lesson?.steps}
-          onInput={agreed ? (terminal, keys) => void board.typeAlong(id, terminal, keys) : undefined}
+          onInput={agreed && isRunning ? (terminal, keys) => void board.typeAlong(id, terminal, keys) : undefined}
         />
       ) : (
         <p class="mirror none">{w.noLabYet}</p>

@@ -7,7 +7,7 @@ import { Invitation } from './Invitation.tsx';
 export function Joining({ w, board }: { w: ClassWords; board: BoardState }): JSX.Element {
   return (
     <div class="invite">
-      {!board.isAssistant && (
+      {board.canLead && (
         <label>
           <input
             type="checkbox"
