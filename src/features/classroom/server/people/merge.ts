@@ -69,8 +69,8 @@ export async function mergeLearners(database: Database, code: string, fromId: st
     if (await haveRivalMarks(database, fromId, intoId)) throw new Refused('marks differ');
     const [moved, kept] = [await workOf(fromId), await workOf(intoId)];
     const bodies = new Map(kept.map(({ name, body }) => [name, body]));
-    const merged = await Array.fromAsync(moved, async (entry) =>
-      entryStatement(intoId, entry.name, await mergedBody(entry, bodies.get(entry.name))),
+    const merged = await Promise.all(
+      moved.map(async (entry) => entryStatement(intoId, entry.name, await mergedBody(entry, bodies.get(entry.name)))),
     );
     const statements = [
       condition(

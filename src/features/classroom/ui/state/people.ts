@@ -111,7 +111,7 @@ export function switchTo(person: Person | undefined): boolean {
     storeList(person, person !== undefined && !isVisitor(person)) &&
     localStore.writeJson(membershipKey(), stays) &&
     switchProfile(stays?.profile ?? '') &&
-    (isForVisit || isTeacher
+    (person && (isForVisit || isTeacher)
       ? storeVisit({ id: person.profile || member!.id, ...(isTeacher && visit), ...person, member })
       : endVisit())
   );
