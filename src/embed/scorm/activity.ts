@@ -48,7 +48,11 @@ export class Activity {
     { steps, unchecked, revisions = [], replacements = {} }: ActivitySteps,
     { api, store, path, onState }: Surroundings,
   ) {
-    const session = new Session(api, (isSaved) => onState(this.#backUp(isSaved, api)));
+    const session = new Session(
+      api,
+      (isSaved) => onState(this.#backUp(isSaved, api)),
+      () => this.#merge(),
+    );
     this.session = session;
     this.#unchecked = unchecked;
     this.#revisions = [...revisions, steps];
@@ -98,6 +102,20 @@ export class Activity {
     // First, because a server that doesn't answer can block the page until the learner closes it.
     this.#backup.keep(this.#progress, true);
     this.session.record({ 'cmi.suspend_data': writeProgress(this.#progress), ...this.#results({ repeats: false }) });
+  }
+
+  /** Adds what another computer has saved, and returns the values that lose nothing of either. */
+  #merge(): Record<string, string> {
+    const { session } = this;
+    const recorded = readProgress(session.read('cmi.suspend_data'), [...new Set(this.#revisions.flat())]);
+    this.#progress = mergeProgress(this.#progress, recorded);
+    const [knownScore, knownStatus] = [session.read(score), session.read(status)];
+    return {
+      ...(recorded.solved.length > 0 && { 'cmi.suspend_data': writeProgress(this.#progress) }),
+      ...(Number(knownScore) > 0 && { [score]: knownScore }),
+      ...(/^(incomplete|completed|passed)$/.test(knownStatus) && { [status]: knownStatus }),
+      ...this.#results({ repeats: false }),
+    };
   }
 
   #backUp(isSaved: boolean, { confirmsCommits }: Scorm): SaveState {

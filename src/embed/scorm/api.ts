@@ -10,6 +10,11 @@ export interface Scorm {
   LMSFinish: (nothing: '') => string;
   /** Our addition: whether a successful commit proves that the server has the values. Many systems answer sooner. */
   readonly confirmsCommits?: boolean;
+  /**
+   * Our addition: makes `LMSGetValue` answer with the progress, score and status that the server has now, which may come
+   * from another computer. Those that were set and not saved have to be set again. Returns whether it could.
+   */
+  readonly reload?: () => boolean;
   /** Our addition: once the sign-in is lost and this page can never save again, the address that reopens the lesson. */
   readonly signInAddress?: string | undefined;
 }

@@ -101,6 +101,16 @@ export class CourseRecord implements Scorm {
       if (lesson !== shortName(this.#lesson.id)) this.#entries.set(lesson, entry);
   }
 
+  /** The server's entries replace this page's, unless another window has a better one that it couldn't save. */
+  readonly reload = (): boolean => {
+    const entries = this.#entries;
+    if (!this.#api.reload?.()) return false;
+    const own = shortName(this.#lesson.id);
+    for (const [lesson, entry] of entriesIn(this.#api.LMSGetValue(names.progress)))
+      if (lesson === own || entry.score >= (entries.get(lesson)?.score ?? 0)) entries.set(lesson, entry);
+    return true;
+  };
+
   readonly LMSInitialize = (): string => this.#api.LMSInitialize('');
   readonly LMSCommit = (): string => this.#api.LMSCommit('');
   readonly LMSFinish = (): string => this.#api.LMSFinish('');

@@ -1,4 +1,5 @@
 import type { Scorm } from './api.ts';
+import { MoodleRecord } from './moodle-record.ts';
 
 /*
  * Moodle's API loses results without saying so. It sends each change once, whether or not it arrives (`CollectData` in
@@ -16,6 +17,7 @@ interface MoodleWindow {
     addEventListener: (type: 'navigate', listener: (event: { destination: { url: string } }) => void) => void;
   };
   readonly fetch: (url: string, options: RequestInit) => Promise<unknown>;
+  readonly XMLHttpRequest: new () => Pick<XMLHttpRequest, 'open' | 'send' | 'status' | 'responseText'>;
   DoRequest: (request: { readonly responseURL?: string }, url: string, form: string, allowsBeacon?: boolean) => unknown;
 }
 
@@ -28,12 +30,27 @@ function playerAddress(url: string, form: string): string {
   return new URL(`player.php?a=${fields.get('a')}&scoid=${fields.get('scoid')}`, url).href;
 }
 
+/** The values that another computer may have improved. */
+const shared = ['cmi.suspend_data', 'cmi.core.score.raw', 'cmi.core.lesson_status'];
+
 /** Moodle's API, with commits that wait for the server's answer and repeat every value that it hasn't confirmed. */
 export function moodleApi(page: MoodleWindow): Scorm {
   const { API: api } = page;
   const unconfirmed = new Map<string, string>();
   let signInAddress: string | undefined;
   let player: string | undefined;
+  /** The address and the fields of the latest request. */
+  let sent: readonly [url: string, form: string] | undefined;
+  /** What the server had at the last reload, unless it has been set since. */
+  const reloaded = new Map<string, string>();
+  const record = new MoodleRecord((url) => {
+    // Like Moodle's own commits, it waits for the answer.
+    const request = new page.XMLHttpRequest();
+    request.open('GET', url, false);
+    request.send();
+    if (request.status >= 500) throw new Error('unavailable');
+    return request.responseText;
+  });
 
   /** A sign-in in any tab leads to the last address that Moodle refused. */
   function returnTo(address: string): void {
@@ -55,6 +72,7 @@ export function moodleApi(page: MoodleWindow): Scorm {
     );
     page.DoRequest = (request, url, form) => {
       player = playerAddress(url, form);
+      sent = [url, form];
       // Moodle's own fields come last, so that they win.
       const answer = original(request, url, [...fields, form].join('&'), allowsBeacon);
       const isSignedOut = request.responseURL?.startsWith(new URL('../../login/', url).href);
@@ -74,17 +92,36 @@ export function moodleApi(page: MoodleWindow): Scorm {
     }
   }
 
+  function reload(): boolean {
+    // Only a request tells which activity and attempt this is. Nothing has been set yet, so it changes nothing.
+    if (!sent) send(() => api.LMSCommit(''), false);
+    if (!sent || signInAddress) return false;
+    try {
+      const values = record.read(...sent);
+      if (values?.['cmi.core.student_id'] !== api.LMSGetValue('cmi.core.student_id')) return false;
+      for (const name of shared) {
+        unconfirmed.delete(name);
+        if (values[name]) reloaded.set(name, values[name]);
+      }
+      return true;
+    } catch {
+      return false;
+    }
+  }
+
   return {
+    reload,
     confirmsCommits: true,
     get signInAddress() {
       return signInAddress;
     },
     LMSInitialize: () => api.LMSInitialize(''),
-    LMSGetValue: (name) => api.LMSGetValue(name),
+    LMSGetValue: (name) => reloaded.get(name) ?? api.LMSGetValue(name),
     LMSSetValue: (name, value) => {
       // With "Auto-commit" on, Moodle would send the value by itself.
       if (signInAddress) return 'false';
       const answer = api.LMSSetValue(name, value);
+      if (answer === 'true') reloaded.delete(name);
       // Moodle stores only the total time, which it works out itself.
       if (answer === 'true' && name !== 'cmi.core.session_time') unconfirmed.set(name, value);
       return answer;

@@ -19,13 +19,16 @@ function succeeds(call: () => unknown): boolean {
 export class Session {
   readonly #api: Scorm;
   readonly #onAttempt: (isSaved: boolean) => void;
+  readonly #merge: (() => Values) | undefined;
   readonly #opened = Date.now();
   /** If not, the learner's earlier progress is unknown, and saving could replace it with less. */
   readonly isOpen: boolean;
   #unsaved: Values = {};
   #retry: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(api: Scorm, onAttempt: (isSaved: boolean) => void) {
+  /** @param merge called after the LMS's record was read again. Returns the values that unite it with this page's. */
+  constructor(api: Scorm, onAttempt: (isSaved: boolean) => void, merge?: () => Values) {
+    this.#merge = merge;
     this.#api = api;
     this.#onAttempt = onAttempt;
     // A session that's already open refuses to be initialized again, but it has a status.
@@ -41,7 +44,9 @@ export class Session {
   record(values: Values): void {
     if (!this.isOpen) return;
     clearTimeout(this.#retry);
-    const all = { ...this.#unsaved, ...values };
+    const own = { ...this.#unsaved, ...values };
+    const isReloaded = Object.keys(own).length > 0 && this.#api.reload?.();
+    const all = { ...own, ...(isReloaded && this.#merge?.()) };
     const isAccepted = this.#set({ ...all, 'cmi.core.session_time': timespan(Date.now() - this.#opened) });
     // Commit at once: browsers don't let a page save data while it's being closed.
     const isCommitted = this.#commit();

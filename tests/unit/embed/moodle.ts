@@ -15,6 +15,22 @@ const vocabularies: Readonly<Record<string, RegExp>> = {
   'cmi.core.exit': /^(time-out|suspend|logout|)$/,
 };
 
+/** As much of a synchronous `XMLHttpRequest` as a package uses. */
+const requestsTo = (page: () => { load: (url: string) => string }) =>
+  class {
+    readonly status = 200;
+    responseText = '';
+    #url = '';
+
+    open(_method: string, url: string): void {
+      this.#url = url;
+    }
+
+    send(): void {
+      this.responseText = page().load(this.#url);
+    }
+  };
+
 /** Moodle's player in one tab. It stays loaded while the learner moves between a package's activities. */
 export class MoodlePage {
   readonly #server: Moodle;
@@ -48,6 +64,14 @@ export class MoodlePage {
     return 'true\n0';
   };
 
+  readonly XMLHttpRequest = requestsTo(() => this);
+
+  /** The page at an address. Throws if there's no answer. */
+  load(url: string): string {
+    if (this.isClosing) throw new Error('NetworkError');
+    return this.#server.page(new URL(url));
+  }
+
   fetch = (url: string): Promise<void> => Promise.resolve(this.#server.request(url));
 
   launch(activity: string): this {
@@ -61,7 +85,11 @@ export class MoodlePage {
       // They count as sent, whether or not they arrive.
       Object.assign(sent, current);
       const fields = changes.map(([name, value]) => `&${name.replaceAll('.', '__')}=${encodeURIComponent(value)}`);
-      const answer = this.DoRequest({}, `${site}/mod/scorm/datamodel.php`, `a=7&scoid=${activity}${fields.join('')}`);
+      const answer = this.DoRequest(
+        {},
+        `${site}/mod/scorm/datamodel.php`,
+        `a=7&attempt=1&scoid=${activity}${fields.join('')}`,
+      );
       this.#server.request(`${site}/mod/scorm/prereqs.php`);
       return String(answer === 'true\n0');
     };
@@ -96,6 +124,13 @@ export class Moodle {
   /** Where the next sign-in leads: the last address that was refused. */
   returnAddress: string | undefined;
 
+  /** The activity's setting "Disable preview mode". */
+  hidesPreview = false;
+  /** How often the player was loaded in a way that may begin a new attempt. */
+  newAttempts = 0;
+  /** The learner's latest. */
+  attempt = 1;
+
   constructor(learner = 'mina') {
     this.learner = learner;
   }
@@ -107,6 +142,24 @@ export class Moodle {
 
   request(url: string): void {
     if (!this.isSignedIn) this.returnAddress = url;
+  }
+
+  /** After view.php, player.php and datamodels/scorm_12.php in mod/scorm. */
+  page({ href, pathname, searchParams }: URL): string {
+    if (!this.connects()) throw new Error('NetworkError');
+    this.request(href);
+    if (!this.isSignedIn) return signInForm;
+    if (pathname.endsWith('/view.php'))
+      return this.hidesPreview ? '<button name="mode" value="normal">' : '<button name="mode" id="b" value="browse">';
+    if (this.hidesPreview || searchParams.get('mode') !== 'browse') this.newAttempts++;
+    const records = Object.entries(this.stored).map(([activity, values]) => [
+      activity,
+      { 'cmi.core.student_id': this.learner, 'cmi.core.student_name': 'Kim}, "M");', ...values },
+    ]);
+    const first = [Object.fromEntries(records), {}, {}, '^.{0,255}$', '^.{0,4096}$', false, '0', '7', site, 'key'];
+    const all = [...first, searchParams.get('scoid'), this.attempt, 'browse', '', '', false, true, '0'];
+    const call = `M.scorm_api.init(Y, ${all.map((each) => JSON.stringify(each)).join(', ')});`;
+    return `<script>\nM.util.js_pending('a'); Y.on('domready', function() { ${call}\n M.util.js_complete('a'); });</script>`;
   }
 
   /** Returns the answer's text, an error's HTTP status, or false if there is no answer. */

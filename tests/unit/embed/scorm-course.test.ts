@@ -67,3 +67,18 @@ test('a project’s files are left out of the record if there is no room for the
   const progress = { solved: ['one'], shown: [], files: 'x'.repeat(storageLimit) };
   expect(readProgress(writeProgress(progress), steps)).toEqual({ solved: ['one'], shown: [] });
 });
+
+test('a lesson that was left open on another computer undoes nothing of the course', () => {
+  const moodle = new Moodle();
+  const left = visit(moodle, 'a').activity;
+  for (const lesson of lessons) {
+    const { activity } = visit(moodle, lesson);
+    for (const step of steps) activity.solved(step, false);
+  }
+  left.opened('two');
+  left.solved('two', true);
+  expect(moodle.grades).toMatchObject({ highest: 100, learningObjects: 1 });
+  expect(lessons.map((id) => visit(moodle, id).activity.atLaunch)).toEqual(
+    lessons.map(() => ({ solved: 4, isComplete: true })),
+  );
+});

@@ -148,3 +148,33 @@ test('with separate activities, only "Learning objects" tells one finished lesso
   for (const step of steps) first!.solved(step, false);
   expect(moodle.grades).toEqual({ learningObjects: 1, highest: 100, average: 100, sum: 100 });
 });
+
+test('two computers that have a lesson open keep each other’s steps, and the score never goes down', () => {
+  const moodle = new Moodle();
+  const [school, home] = [visit(moodle).activity, visit(moodle).activity];
+  for (const step of ['one', 'two', 'three']) home.solved(step, false);
+  school.solved('one', true);
+  expect(moodle.grades.highest).toBe(75);
+  school.solved('four', false);
+  expect([moodle.grades.highest, moodle.grades.learningObjects, moodle.newAttempts]).toEqual([100, 1, 0]);
+});
+
+test('a result that an outage has held up doesn’t replace a better one from another computer', () => {
+  const moodle = new Moodle();
+  const [school, home] = [visit(moodle).activity, visit(moodle).activity];
+  moodle.connects = () => false;
+  school.solved('one', false);
+  moodle.connects = () => true;
+  for (const step of ['two', 'three']) home.solved(step, false);
+  vi.runAllTimers();
+  expect(moodle.stored['lesson']).toMatchObject({ 'cmi.core.score.raw': '75' });
+});
+
+test.each([{ hidesPreview: true }, { attempt: 2 }])('with %o, no attempt is begun or mixed with another', (setting) => {
+  const moodle = new Moodle();
+  Object.assign(moodle, setting);
+  const { activity, page } = visit(moodle);
+  moodle.stored['lesson']!['cmi.suspend_data'] = '1 two';
+  activity.solved('one', false);
+  expect([activity.progress.solved, page.state, moodle.newAttempts]).toEqual([['one'], 'saved', 0]);
+});
