@@ -25,6 +25,8 @@ export interface Activity {
   readonly custom: Readonly<Record<string, string>>;
   /** Absent if it has no column in the gradebook. */
   readonly max?: number | undefined;
+  /** Canvas then takes any score above zero for a pass, and doesn't tell the tool. */
+  readonly isPassFail?: boolean;
 }
 
 interface Grade {
@@ -58,6 +60,7 @@ export class Lms {
   /** What Canvas would count as the learners' attempts, and how many each may make. */
   readonly submissions: { userId: string; submittedAt: string }[] = [];
   allowedAttempts = Infinity;
+  product = 'moodle';
   /** What its answer to a registration has besides the client ID. */
   registered: object = { [`${spec}/lti-tool-configuration`]: { deployment_id: '1' } };
   /** The paths of the requests that it has got. */
@@ -108,6 +111,7 @@ export class Lms {
       [claim('version')]: '1.3.0',
       [claim('deployment_id')]: '1',
       [claim('roles')]: roles,
+      [claim('tool_platform')]: { product_family_code: this.product },
       [claim('context')]: { id: activity?.course ?? '2', title: 'Docker 101' },
       [claim('launch_presentation')]: { locale: 'en' },
       [claim('message_type')]: activity ? 'LtiResourceLinkRequest' : 'LtiDeepLinkingRequest',
@@ -263,7 +267,9 @@ export class Lms {
     if (!this.users.some(({ id }) => id === userId)) return 400;
     if ((this.grades.get(place)?.second ?? 0) >= second) return 409;
     const isGraded = scoreGiven !== undefined && gradingProgress === 'FullyGraded';
-    this.grades.set(place, { score: isGraded ? (scoreGiven * max) / scoreMaximum : undefined, comment, second });
+    const { isPassFail } = this.activities.find(({ id }) => id === activity)!;
+    const scaled = (given: number): number => (isPassFail ? Math.sign(given) * max : (given * max) / scoreMaximum);
+    this.grades.set(place, { score: isGraded ? scaled(scoreGiven) : undefined, comment, second });
     return 200;
   }
 }

@@ -13,11 +13,17 @@ import { withJournal } from '../server/withdrawals.ts';
 
 const isPostgres = (database: string): boolean => /^postgres(ql)?:\/\//.test(database);
 
+/** In the working directory, which is a volume in our image. A backup may be restored under any address. */
+const postgresJournal = 'swarmbox-class.db.postgres.withdrawn';
+
+const warn = ({ message }: Error): void =>
+  void process.stderr.write(`Can't record a withdrawn link, so restoring a backup would bring it back: ${message}\n`);
+
 export async function openDatabase(database: string): Promise<Database> {
   try {
-    if (isPostgres(database)) return await openPostgres(database);
+    if (isPostgres(database)) return await withJournal(await openPostgres(database), postgresJournal, warn);
     const opened = openSqlite(database);
-    return existsSync(database) ? await withJournal(opened, `${database}.withdrawn`) : opened;
+    return existsSync(database) ? await withJournal(opened, `${database}.withdrawn`, warn) : opened;
   } catch (error) {
     // Do not print the address of a database, which contains its password.
     return fail(`Can't open the database${isPostgres(database) ? '' : ` ${database}`}: ${(error as Error).message}`);

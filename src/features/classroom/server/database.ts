@@ -10,19 +10,22 @@ export interface Statement {
   readonly isCondition?: boolean;
 }
 
-/** What changed in a class: its learners' rows, or the teacher's actions. */
+/** What changed in a class: its learners' rows, the teacher's actions, or the links that it has withdrawn. */
 export interface Change {
   readonly code: string;
-  readonly what: 'rows' | 'actions';
+  readonly what: 'rows' | 'actions' | 'withdrawals';
 }
 
 /** A learner's token or a class's keys being replaced. `from` and `to` are hashes. */
 export type Withdrawal = Readonly<Record<'code' | 'from' | 'to', string>> &
   ({ readonly learner: string } | Readonly<Record<'assistantSalt' | 'assistantHash', string | null>>);
 
+/** `at` is in milliseconds since 1970. */
+export type NotedWithdrawal = Withdrawal & { readonly id: string; readonly at: number };
+
 export interface Database {
   /** Records it outside the database, where there is a place for that. */
-  readonly noteWithdrawal?: (change: Withdrawal) => void;
+  readonly noteWithdrawal?: (change: NotedWithdrawal) => void;
   readonly read: <Row>(sql: string, ...values: readonly Value[]) => Promise<Row[]>;
   /**
    * Writes all statements or none. Once they are on the disk, the promise resolves and all servers of the database are

@@ -141,6 +141,12 @@ const changes: readonly (readonly Sql[])[] = [
     'ALTER TABLE lti_scores ADD COLUMN submitted INTEGER NOT NULL DEFAULT 0',
     'UPDATE lti_scores SET submitted = 1 WHERE delivered > 0',
   ],
+  [
+    // 1 if the platform may take any score above zero for a pass.
+    'ALTER TABLE lti_links ADD COLUMN pass_fail INTEGER NOT NULL DEFAULT 0',
+    // The withdrawals that this database has seen: see withdrawals.ts. Archives leave them out.
+    'CREATE TABLE withdrawals (id TEXT PRIMARY KEY, class TEXT NOT NULL, body TEXT NOT NULL)',
+  ],
 ];
 
 /** The tables that tie a class to a course of an LMS, by their column `class`. Archives leave them out. */

@@ -94,7 +94,7 @@ export async function deleteClass(
         )
       : condition('DELETE FROM classes WHERE code = $1', code),
     ...learnerTables.map((table) => statement(`DELETE FROM ${table} WHERE learner IN (${members})`, code)),
-    ...['learners', 'assignments', 'actions', ...ltiTables].map((table) =>
+    ...['learners', 'assignments', 'actions', 'withdrawals', ...ltiTables].map((table) =>
       statement(`DELETE FROM ${table} WHERE class = $1`, code),
     ),
   ];

@@ -186,6 +186,20 @@ test("a platform's new key is fetched", { tags: 'slow' }, async () => {
   expect((await launch(ann)).status).toBe(303);
 });
 
+test('only Canvas’s teachers have to say how the assignment is graded, and the activity carries that', async () => {
+  const { launch, visit, lms } = await newRoom();
+  expect((await launch(teacher, null)).page.querySelector('[name=grading]')).toBeNull();
+  lms.product = 'canvas';
+  const picker = (await launch(teacher, null)).page;
+  expect(picker.querySelector('[name=grading][required] option')!.attributes['value']).toBe('');
+  const ticket = picker.querySelector('[name=ticket]')!.attributes['value']!;
+  const { page } = await visit('picked', { ticket, item: 'jobs', grading: 'points' });
+  await visit(page.querySelector('form')!.attributes['action']!, {
+    JWT: page.querySelector('input')!.attributes['value']!,
+  });
+  expect(lms.activities[1]!.custom).toMatchObject({ grading: 'points' });
+});
+
 test('a teacher picks a lesson or a shift, with its points', async () => {
   const { launch, visit, lms } = await newRoom();
   const ticket = (await launch(teacher, null)).page.querySelector('[name=ticket]')!.attributes['value']!;

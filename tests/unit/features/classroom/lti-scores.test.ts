@@ -12,12 +12,14 @@ const minute = 60_000;
 
 describe.each(all)('on $name', (kind) => {
   /** Ann and Ben have opened a shift of two incidents. It's worth 10 points here, and 100 in the LMS. */
-  async function course() {
+  async function course(product = 'moodle', opened = activity) {
     await kind.empty();
     const room = await ltiRoom(await kind.open());
     const { launch, post, lms, classes, database, wait } = room;
-    const [{ token }, { token: bens }] = [await launch(ann), await launch(ben)];
-    const { board } = await launch(teacher);
+    lms.product = product;
+    lms.activities[0] = opened;
+    const [{ token }, { token: bens }] = [await launch(ann, opened), await launch(ben, opened)];
+    const { board } = await launch(teacher, opened);
     await expect.poll(() => lms.requests.filter((path) => path === '/members')).toHaveLength(2);
     const { id } = await classes.rejoin(token);
     const item = activity.custom['item'];
@@ -62,6 +64,31 @@ describe.each(all)('on $name', (kind) => {
     await expectGrade({ score: 50, comment: undefined });
     expect([...lms.grades.keys()]).toEqual(['1 4']);
   });
+
+  test.each([
+    ['passFail', true, [undefined, undefined, 0, 100]],
+    ['', true, [undefined, undefined, 0, 100]],
+    ['points', false, [50, 20, 0, 100]],
+  ])(
+    'in Canvas, an activity with the grading "%s" never passes on part of the work',
+    async (grading, isPassFail, expected) => {
+      const opened = { ...activity, custom: { ...activity.custom, grading }, isPassFail };
+      const { solve, override, after, grade } = await course('canvas', opened);
+      const changes = [
+        () => solve(0),
+        () => override({ score: 2, reason: 'A start' }),
+        () => override({ score: 0, reason: 'Copied' }),
+        () => solve(1).then(() => override(null)),
+      ];
+      const grades = [];
+      for (const change of changes) {
+        await change();
+        await after(minute);
+        grades.push(grade()?.score);
+      }
+      expect(grades).toEqual(expected);
+    },
+  );
 
   test('finished work is one submission, dated when it arrived, and a correction is none', async () => {
     const { solve, override, after, lms, classes } = await course();

@@ -41,13 +41,16 @@ const message = z.object({
   deployment_id: identifier,
   roles: z.array(z.string()),
   launch_presentation: z.object({ locale: detail }).catch({ locale: '' }),
+  tool_platform: z.object({ product_family_code: detail }).catch({ product_family_code: '' }),
 });
 
 const resourceLink = message.extend({
   message_type: z.literal('LtiResourceLinkRequest'),
   resource_link: z.object({ id: identifier, title: detail }),
   context: z.object({ id: identifier, title: detail }),
-  custom: z.object({ item: detail, points: z.coerce.number().catch(0) }).catch({ item: '', points: 0 }),
+  custom: z
+    .object({ item: detail, points: z.coerce.number().catch(0), grading: detail })
+    .catch({ item: '', points: 0, grading: '' }),
   lis: z.object({ person_sourcedid: detail }).catch({ person_sourcedid: '' }),
   endpoint: z
     .object({ lineitem: address, scope: z.array(z.string()) })
@@ -71,6 +74,15 @@ export type Launch = ResourceLinkLaunch | DeepLinkingLaunch;
 
 export const parseLaunch = (payload: Readonly<Record<string, unknown>>): z.ZodSafeParseResult<Launch> =>
   z.discriminatedUnion('message_type', [resourceLink, deepLinking]).safeParse(shortened(payload));
+
+/** How the teacher has said that an activity is graded. */
+export const gradings = ['points', 'passFail'] as const;
+
+/**
+ * Whether the platform has assignments that any score above zero passes. Canvas does (`score_submission` in its
+ * scores_controller.rb), and neither its launches, line items nor results tell them from others.
+ */
+export const hidesPassFail = ({ tool_platform }: Launch): boolean => tool_platform.product_family_code === 'canvas';
 
 /**
  * Only roles in the course count: Canvas also lists the institution's role Instructor for a student who teaches another

@@ -10,7 +10,7 @@ import { item as itemSchema, points as pointsSchema } from '../requests.ts';
 import { classRow } from '../rows.ts';
 import { hash } from '../secrets.ts';
 import { deleteClass } from '../term.ts';
-import { scopes, type ResourceLinkLaunch } from './claims.ts';
+import { hidesPassFail, scopes, type ResourceLinkLaunch } from './claims.ts';
 import { enroll, learnerIds } from './people.ts';
 import { idOf, type Platform } from './platforms.ts';
 import { LtiRefusal } from './refusal.ts';
@@ -62,7 +62,7 @@ export async function assignmentFor(
 
   const title = cleanName(link.title, 100);
   const lineItem = endpoint?.scope.includes(scopes.score) ? endpoint.lineitem : null;
-  const [stored] = await database.read<{ item: string; line_item: string | null; title: string }>(
+  const [stored] = await database.read<{ item: string; line_item: string | null; title: string; pass_fail: number }>(
     'SELECT * FROM lti_links WHERE class = $1 AND link = $2',
     code,
     link.id,
@@ -78,14 +78,18 @@ export async function assignmentFor(
       findLesson,
     );
   }
-  if (stored?.item !== item || stored.line_item !== lineItem || stored.title !== title)
+  // An activity that doesn't say goes on as it has, and a new one takes no risk.
+  const passFail = custom.grading
+    ? Number(custom.grading !== 'points')
+    : (stored?.pass_fail ?? Number(hidesPassFail(launch)));
+  if (stored?.item !== item || stored.line_item !== lineItem || stored.title !== title || stored.pass_fail !== passFail)
     await database.write(
       [
         statement(
-          `INSERT INTO lti_links VALUES ($1, $2, $3, $4, $5)
+          `INSERT INTO lti_links VALUES ($1, $2, $3, $4, $5, $6)
           ON CONFLICT (class, link) DO UPDATE SET item = excluded.item, line_item = excluded.line_item,
-            title = excluded.title`,
-          ...[code, link.id, item, lineItem, title],
+            title = excluded.title, pass_fail = excluded.pass_fail`,
+          ...[code, link.id, item, lineItem, title, passFail],
         ),
         // Another column starts without scores.
         ...(stored?.line_item === lineItem

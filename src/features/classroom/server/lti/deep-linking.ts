@@ -9,7 +9,7 @@ import { maxPoints, shiftItem } from '../../model/marks/assignments.ts';
 import { ltiWords, markWords } from '../../words/index.ts';
 import { points as pointsSchema } from '../requests.ts';
 import { newSecret } from '../secrets.ts';
-import { claim, deepLinkClaim } from './claims.ts';
+import { claim, deepLinkClaim, gradings } from './claims.ts';
 import { markup, type Html, type Page } from './pages.ts';
 import { toolUrl, type Platform } from './platforms.ts';
 import { LtiRefusal } from './refusal.ts';
@@ -30,6 +30,8 @@ export interface PickRequest {
   readonly returnUrl: string;
   readonly data: string | undefined;
   readonly locale: Locale;
+  /** Whether the teacher has to say how the platform grades the activity. */
+  readonly asksGrading: boolean;
 }
 
 const defaultPoints = 10;
@@ -40,7 +42,11 @@ const option = (value: string | number, label: string | number, isChosen = false
     : markup`<option value="${value}">${label}</option>`;
 
 /** @param ticket the sealed `PickRequest` */
-export function pickerPage(locale: Locale, { lessons, hasShifts }: Catalog, ticket: string): Page {
+export function pickerPage(
+  { locale, asksGrading }: PickRequest,
+  { lessons, hasShifts }: Catalog,
+  ticket: string,
+): Page {
   const [w, sw] = [ltiWords[locale], shiftWords[locale]];
   const groupOf = ({ kind, project }: Catalog['lessons'][number]) =>
     kind === 'challenge' ? 'challenges' : project ? 'projects' : 'lessons';
@@ -51,6 +57,11 @@ export function pickerPage(locale: Locale, { lessons, hasShifts }: Catalog, tick
   const shift = hasShifts
     ? [markup`<optgroup label="${w.groups.shifts}">${option('shift', markWords[locale].newShift)}</optgroup>`]
     : [];
+  const grading = asksGrading
+    ? [
+        markup`<label><span>${w.grading.label}</span><select name="grading" required>${option('', w.grading.choose)}${gradings.map((each) => option(each, w.grading[each]))}</select></label>`,
+      ]
+    : [];
   const lengths = Array.from({ length: shiftLengths.max - shiftLengths.min + 1 }, (_, i) => shiftLengths.min + i);
   return {
     title: w.pick,
@@ -59,7 +70,7 @@ export function pickerPage(locale: Locale, { lessons, hasShifts }: Catalog, tick
 <label class="shift"><span>${sw.length}</span><select name="length">${lengths.map((n) => option(n, n, n === 3))}</select></label>
 <label class="shift"><span>${sw.level}</span><select name="level">${shiftLevels.map((each) => option(each, sw.levels[each], each === 'mixed'))}</select></label>
 <label><span>${markWords[locale].points}</span><input type="number" name="points" value="${defaultPoints}" min="1" max="${maxPoints}" required></label>
-<p>${w.pickHelp}</p><button>${w.add}</button></form>`,
+${grading}<p>${w.pickHelp}</p><button>${w.add}</button></form>`,
   };
 }
 
@@ -92,11 +103,12 @@ export function pickedClaims(
 ): Record<string, unknown> {
   const { item, title } = chosen(fields, catalog, request.locale);
   const points = read(pointsSchema, Number(fields.get('points'))) ?? defaultPoints;
+  const grading = gradings.find((each) => each === fields.get('grading'));
   const link = {
     type: 'ltiResourceLink',
     title,
     url: toolUrl(platform, 'launch'),
-    custom: { item, points: String(points) },
+    custom: { item, points: String(points), ...(grading && { grading }) },
     lineItem: { scoreMaximum: points },
     // An LMS's frame is too small for a lesson beside its lab.
     window: { targetName: '_blank' },

@@ -37,14 +37,20 @@ export interface StoredScore {
 /** Moodle refuses a second score within the same second. */
 export const stampGap = 1_000;
 
-/** @param hasRow whether the platform may have got a score before. Undefined if it needs none, or none is settled. */
-function scoreFor(entry: Entry, hasRow: boolean): Score | undefined {
+/**
+ * Undefined if the platform needs no score, or none is settled.
+ * @param hasRow whether it may have got one before
+ * @param isPassFail whether it would take part of the points for a pass
+ */
+function scoreFor(entry: Entry, hasRow: boolean, isPassFail: boolean): Score | undefined {
   const { mark, override, parts } = entry;
   if (!override && mark?.isGrading) return undefined;
   const score = scoreOf(entry);
   const common = { scoreMaximum: outOf(entry), ...(override && { comment: override.reason }) };
+  const isFull = override ? Number(score) >= outOf(entry) : mark?.score === parts.length;
+  const isWithheld = isPassFail && !isFull && score !== 0;
   // Merely opening an activity shouldn't put a zero into the gradebook.
-  if (typeof score === 'number' && (score > 0 || override)) {
+  if (typeof score === 'number' && (score > 0 || override) && !isWithheld) {
     const isDone = override !== undefined || mark?.score === parts.length;
     return {
       // The platform scales it to its own maximum, which would magnify a rounding error.
@@ -67,8 +73,8 @@ const gradeIn = (body: string): string => JSON.stringify({ ...(JSON.parse(body) 
  * @returns whether anything had to change. The caller then looks again, in case another server came in between.
  */
 export async function queueScores(database: Database, code: string, now: number): Promise<boolean> {
-  const links = await database.read<{ link: string; item: string }>(
-    'SELECT link, item FROM lti_links WHERE class = $1 AND line_item IS NOT NULL',
+  const links = await database.read<{ link: string; item: string; pass_fail: number }>(
+    'SELECT link, item, pass_fail FROM lti_links WHERE class = $1 AND line_item IS NOT NULL',
     code,
   );
   if (links.length === 0) return false;
@@ -81,7 +87,7 @@ export async function queueScores(database: Database, code: string, now: number)
   const { assignments, rows } = await gradebookOf(database, code);
   const learners = new Map(rows.map((row) => [row.id, row]));
 
-  const statements = links.flatMap(({ link, item }) => {
+  const statements = links.flatMap(({ link, item, pass_fail }) => {
     const assignment = assignments.find((each) => each.item === item && !each.isWithdrawn);
     return users.flatMap(({ subject, learner }): Statement[] => {
       const [row, old] = [learners.get(learner), known.get(JSON.stringify([link, subject]))];
@@ -91,7 +97,7 @@ export async function queueScores(database: Database, code: string, now: number)
         return old && old.stamp > old.delivered
           ? [statement(`DELETE FROM lti_scores ${place}`, code, link, subject, old.stamp)]
           : [];
-      const score = scoreFor(entryOf(row, assignment), old !== undefined);
+      const score = scoreFor(entryOf(row, assignment), old !== undefined, pass_fail === 1);
       const body = JSON.stringify(score);
       if (!score || (old && gradeIn(body) === gradeIn(old.body))) return [];
       if (old) {

@@ -6,7 +6,7 @@ import { languageFor } from '../front-door.ts';
 import { limitBody } from '../guards.ts';
 import { Refused } from '../refused.ts';
 import { CallFailed } from './call.ts';
-import { roleOf, type DeepLinkingLaunch, type ResourceLinkLaunch } from './claims.ts';
+import { hidesPassFail, roleOf, type DeepLinkingLaunch, type ResourceLinkLaunch } from './claims.ts';
 import { assignmentFor, classFor, hasEnded, learnerToken, renewStaffKey } from './courses.ts';
 import { pickedClaims, pickerPage, type Catalog, type PickRequest } from './deep-linking.ts';
 import { acceptLaunch, beginLogin } from './launch.ts';
@@ -130,8 +130,9 @@ export class LtiTool {
       returnUrl,
       data: data ?? undefined,
       locale,
+      asksGrading: hidesPassFail(launch),
     } satisfies PickRequest;
-    return pickerPage(locale, await this.#options.catalog(), await this.#tools.key.seal('pick', request, pickTime));
+    return pickerPage(request, await this.#options.catalog(), await this.#tools.key.seal('pick', request, pickTime));
   }
 
   async #picked(fields: URLSearchParams): Promise<Page> {

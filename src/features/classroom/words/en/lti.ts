@@ -14,6 +14,12 @@ export const lti = {
   what: 'Activity',
   groups: { lessons: 'Lessons', projects: 'Projects', challenges: 'Challenges', shifts: 'On call' },
   shift: 'On-call shift: {summary}',
+  grading: {
+    label: 'How will Canvas display the grade?',
+    choose: 'Choose…',
+    points: 'As points, a percentage or a letter: each step counts',
+    passFail: 'As Complete/Incomplete: only finished work counts',
+  },
   pickHelp: 'Marks go to your gradebook as learners work. Open the activity yourself to see the live board.',
   add: 'Add to the course',
   failed: 'This couldn’t be opened',

@@ -15,6 +15,12 @@ export const lti: typeof en.lti = {
   what: '활동',
   groups: { lessons: '수업', projects: '프로젝트', challenges: '챌린지', shifts: '온콜' },
   shift: '온콜 근무: {summary}',
+  grading: {
+    label: 'Canvas에서 성적을 어떻게 표시하나요?',
+    choose: '선택하세요',
+    points: '점수, 백분율, 등급: 푼 단계만큼 반영',
+    passFail: '완료/미완료: 모두 풀어야 반영',
+  },
   pickHelp: '학습자가 풀 때마다 점수가 성적부로 들어가요. 강사가 이 활동을 열면 현황판이 나와요.',
   add: '강좌에 추가',
   failed: '열지 못했어요',
