@@ -147,6 +147,9 @@ test('a teacher reads a plan, starts two classes, and is offered no changes to t
   for (const name of [w.end, w.endConfirm]) await button(page, name).click();
   await expect(page.getByText(w.hasEnded)).toBeVisible();
   await expect(page.getByRole('timer')).toHaveCount(0);
+  await openTab('plan');
+  await expect(page.getByRole('tabpanel').getByRole('listitem').first()).toContainText(/^0:00/);
+  await expect(page.getByRole('tabpanel').getByRole('combobox').last()).toBeDisabled();
   await openTab('marks');
   await expect(page.getByText(w.record, { exact: true })).toBeVisible();
   await expect(button(page, markWords.en.assign)).toHaveCount(0);

@@ -12,7 +12,7 @@ export function PlanTab({ locale, board, lessons, plans }: TabProps): JSX.Elemen
   if (board.isReadOnly.value)
     return (
       <fieldset disabled>
-        <AgendaEditor {...{ locale, lessons, plans, agenda }} onChange={() => undefined} />
+        <AgendaEditor {...{ locale, lessons, plans }} agenda={{ items, at: 0 }} onChange={() => undefined} />
       </fieldset>
     );
   return (
