@@ -38,10 +38,10 @@ async function startClass() {
   await ask('roster', { people: [{ name: 'Ann', identity: {} }], preview: false });
   const [learner] = Object.keys(await ask<LinkTokens>('links'));
   const token = async () => (await ask<LinkTokens>('links'))[learner!];
-  /** What was typed in the server's copy of a lab. */
+  /** What was typed in the server's copy of a lab. After a restart, that's empty until the new lab is saved. */
   const stored = async (name = 'service-modes'): Promise<string> => {
     const [entry] = await post<WorkEntry[]>('read-work', { token: await token(), names: [name] });
-    const lines = entry ? (await fromText(entry.body.split(' ')[1]!)).script.lines : [];
+    const lines = entry?.body ? (await fromText(entry.body.split(' ')[1]!)).script.lines : [];
     return lines.map(({ input }) => (input.type === 'terminal.input' ? input.data : '')).join('');
   };
   return { ...teacher, ask, learner, stored, link: async () => addressOf(`en/join/#me=${await token()}`) };
