@@ -1,10 +1,11 @@
 import { signal, type Signal } from '@preact/signals';
+import { cleanName } from '../../../../text/clean-name.ts';
 import { acrossProfiles } from '../../../../ui/storage/course-storage.ts';
 import { localStore, tabStore } from '../../../../ui/storage/safe-store.ts';
 
 /*
  * The results on the board of a class without a server. They have learners' names and marks, so they only outlast
- * the tab on a computer that the teacher has said is theirs. Visit.astro drops them from a tab that is reopened later.
+ * the tab on a computer that the teacher has said is theirs. Visit.astro drops them from a tab that has stopped.
  */
 
 const names = ['swarmbox:hand-ins', 'swarmbox:shift-marks'] as const;
@@ -23,9 +24,12 @@ export function rememberResults(isOwn: boolean, all: readonly Pick<StoredResults
   if (all.every((results) => results.store(isOwn))) localStore.writeText(answerKey(), isOwn ? 'yes' : undefined);
 }
 
-interface Row {
+export interface Row {
   /** The same for a hand-in that comes twice. */
   readonly key: string;
+  readonly name: string;
+  /** The teacher has corrected the name. */
+  readonly isRenamed?: boolean;
 }
 
 /** How a list of rows is written in storage. */
@@ -33,6 +37,8 @@ interface Format<R> {
   read(stored: unknown): readonly R[];
   write(rows: readonly R[]): object;
 }
+
+const renamed = <R extends Row>(row: R, name: string): R => ({ ...row, name, isRenamed: true });
 
 function latestOfEach<R extends Row>(rows: readonly R[]): R[] {
   const latest = new Map(rows.map((row) => [row.key, row]));
@@ -55,9 +61,17 @@ export class StoredResults<R extends Row> {
     if (key === this.#key) this.rows.value = this.#load();
   }
 
-  /** A row takes the place of an older one with its key. */
+  /** A row takes the place of an older one with its key, but not that of a corrected name. */
   add(fresh: readonly R[]): void {
-    this.#set(latestOfEach([...this.rows.peek(), ...fresh]));
+    const corrected = new Map(this.rows.peek().flatMap(({ key, name, isRenamed }) => (isRenamed ? [[key, name]] : [])));
+    const named = fresh.map((row) => (corrected.has(row.key) ? renamed(row, corrected.get(row.key)!) : row));
+    this.#set(latestOfEach([...this.rows.peek(), ...named]));
+  }
+
+  /** Corrects the name in a row. An empty one changes nothing. */
+  rename(key: string, typed: string): void {
+    const name = cleanName(typed);
+    if (name !== '') this.update(key, (row) => renamed(row, name));
   }
 
   /** Changes a row, unless it has been cleared meanwhile. */
@@ -73,8 +87,6 @@ export class StoredResults<R extends Row> {
   store(isRemembered: boolean): boolean {
     const [place, other] = isRemembered ? [localStore, tabStore] : [tabStore, localStore];
     const rows = this.rows.peek();
-    // An earlier tab's time of leaving mustn't count for this one.
-    localStore.writeText(acrossProfiles('swarmbox results left'), undefined);
     return (
       place.writeJson(this.#key, rows.length > 0 ? this.#format.write(rows) : undefined) &&
       other.writeText(this.#key, undefined)
