@@ -1,6 +1,13 @@
 import { expect, test } from 'vitest';
 import { emulatorVersion } from '../../src/lab/index.ts';
+import { mayLoseMarks } from '../../src/lab/script/header.ts';
 import { createLab, replayLab } from '../../src/library/index.ts';
+
+async function succeeds(emulator: string, line: string): Promise<boolean> {
+  const script = createLab({ nodes: 2 }).script();
+  const lab = await replayLab({ ...script, header: { ...script.header, emulator } });
+  return (await lab.run(line)).exitCode === 0;
+}
 
 test.each([
   [
@@ -32,10 +39,19 @@ test.each([
     docker compose run web | grep -c -e '^A="a"' -e '^B=>b' | grep 2`,
   ],
 ])('only before 0.8.0, %s', async (_, line) => {
-  const script = createLab({ nodes: 2 }).script();
-  const succeeds = async (emulator: string): Promise<boolean> => {
-    const lab = await replayLab({ ...script, header: { ...script.header, emulator } });
-    return (await lab.run(line)).exitCode === 0;
-  };
-  expect([await succeeds('0.7.0'), await succeeds(emulatorVersion)]).toEqual([true, false]);
+  expect([await succeeds('0.7.0', line), await succeeds(emulatorVersion, line)]).toEqual([true, false]);
+});
+
+test.each([
+  [
+    'a new label leaves a task with unsorted mounts running',
+    `docker service create --name a --mount src=z,dst=/z --mount src=a,dst=/a nginx
+    docker service update --label-add a=a a; docker service ps -q a | wc -l | grep -x 1`,
+  ],
+])('only before 0.9.0, %s', async (_, line) => {
+  expect([await succeeds('0.8.0', line), await succeeds(emulatorVersion, line)]).toEqual([true, false]);
+});
+
+test('the marks of work from 0.8.0 still stand', () => {
+  expect(mayLoseMarks({ ...createLab().script().header, emulator: '0.8.0' })).toBe(false);
 });

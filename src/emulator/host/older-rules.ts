@@ -16,6 +16,8 @@ export const olderRules = {
   /** So a service started whatever its `mem_limit`, `logging` or `ipv4_address`. */
   'Compose passes on only the common keys': 8,
   'a loop outlasts a handled Ctrl-C': 8,
+  /** So a change of labels or replicas never replaced a task. */
+  'an update keeps the order of mounts': 9,
 } as const;
 
 export type OlderRule = keyof typeof olderRules;

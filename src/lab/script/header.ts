@@ -10,13 +10,13 @@ export { engineFor, engines } from '../../emulator/api/releases.ts';
  * The version of the emulator's rules. Raise it when a script may replay differently. Scripts of another version are still
  * replayed, with a notice.
  */
-export const emulatorVersion = '0.8.0';
+export const emulatorVersion = '0.9.0';
 
 /** Whether a script was recorded under other rules. Its digests cannot rule out a difference: none follows its last inputs. */
 export const isOfOtherVersion = ({ emulator }: LabHeader): boolean => emulator !== emulatorVersion;
 
 /** The versions whose marks still stand, because `older-rules.ts` keeps the rules that solutions are known to rely on. */
-const gradedAsBefore = [emulatorVersion, '0.7.0', '0.6.0', '0.5.0', '0.4.0'];
+const gradedAsBefore = [emulatorVersion, '0.8.0', '0.7.0', '0.6.0', '0.5.0', '0.4.0'];
 
 /** Whether honest work may miss its goal in a replay, so that a miss proves nothing. */
 export const mayLoseMarks = ({ emulator }: LabHeader): boolean => !gradedAsBefore.includes(emulator);

@@ -46,9 +46,12 @@ export function* changedFiles(
   const configs = (old.Configs ?? []).filter((each) => !goneConfigs.has(each.ConfigName));
   secrets.push(...(yield* resolveSecrets(api, flags.all<SecretReference>('secret-add'))));
   configs.push(...(yield* resolveConfigs(api, flags.all<ConfigReference>('config-add'))));
-  const mounts = flags.has('mount-add', 'mount-rm')
-    ? changedMounts(flags, old.Mounts ?? [], absolute(call, flags.all<Mount>('mount-add')))
-    : (old.Mounts ?? []);
+  // Clients before 29.8 sort the mounts in every update, which replaces the tasks if they weren't in order (recording 250).
+  const keepsOrder =
+    !flags.has('mount-add', 'mount-rm') && call.self.host.olderRules?.has('an update keeps the order of mounts');
+  const mounts = keepsOrder
+    ? (old.Mounts ?? [])
+    : changedMounts(flags, old.Mounts ?? [], absolute(call, flags.all<Mount>('mount-add')));
   return { Mounts: mounts, Secrets: secrets, Configs: configs };
 }
 
