@@ -45,8 +45,13 @@ test.each([
 test.each([
   [
     'a new label leaves a task with unsorted mounts running',
-    `docker service create --name a --mount src=z,dst=/z --mount src=a,dst=/a nginx
+    `docker service create --name a --mount src=zz,dst=/z --mount src=aa,dst=/a nginx
     docker service update --label-add a=a a; docker service ps -q a | wc -l | grep -x 1`,
+  ],
+  [
+    'a start-first service on Engine 28 answers after it has gained a port',
+    `docker service create --name a -p 80:80 --update-order start-first nginx
+    docker service update --publish-add 81:80 a; curl 127.0.0.1:81`,
   ],
 ])('only before 0.9.0, %s', async (_, line) => {
   expect([await succeeds('0.8.0', line), await succeeds(emulatorVersion, line)]).toEqual([true, false]);

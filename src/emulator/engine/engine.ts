@@ -78,7 +78,7 @@ export function createEngine({ host, registry, cached }: EngineOptions): Engine 
     volumes: new VolumeStore(host, events),
     containers: new ContainerStore(),
     ports: new PortTable(host, networks, () => daemon.traits),
-    mesh: new Mesh(host, networks, log),
+    mesh: new Mesh(host, networks, log, () => daemon.traits),
     swarm: new SwarmMembership(clock, member),
     log,
     life: new Scope(clock),

@@ -3,7 +3,7 @@ import type { Host } from '../host/index.ts';
 import { installedRelease, installedVersion } from '../host/packages.ts';
 
 /**
- * How the emulated engines differ. Swarm itself behaves alike in both. The fields that changed in the API are in
+ * How the emulated engines differ. Swarm schedules alike in both. The fields that changed in the API are in
  * `api/newer.ts`, and the words of the containerd image store in `images/containerd.ts`.
  */
 export interface EngineTraits {
@@ -22,6 +22,8 @@ export interface EngineTraits {
   readonly hasIsolationChains: boolean;
   /** Whether the filter `name` matches any part of a swarm network's name even if no task on this host uses it. */
   readonly searchesSwarmNetworks: boolean;
+  /** Whether the routing mesh takes in a task whose ports differ from those of its service's other tasks. */
+  readonly balancesChangedPorts: boolean;
   /** How it names a port of the host that the kernel has refused. @param target the container's address and port */
   readonly refusedPort: (port: string, target: string) => string;
   /** How Go's decoder names an option of `daemon.json`, or a key of one, that has the wrong type. */
@@ -38,6 +40,7 @@ const traits: Readonly<Record<Release['behavior'], EngineTraits>> = {
     reportsPullErrors: false,
     hasIsolationChains: true,
     searchesSwarmNetworks: false,
+    balancesChangedPorts: false,
     refusedPort: (port, target) => `for ${port}:${target}`,
     settingField: (name, key) => (key === undefined ? name : `${name}.${key}`),
   },
@@ -50,6 +53,7 @@ const traits: Readonly<Record<Release['behavior'], EngineTraits>> = {
     reportsPullErrors: true,
     hasIsolationChains: false,
     searchesSwarmNetworks: true,
+    balancesChangedPorts: true,
     refusedPort: (port) => port,
     settingField: (name) =>
       `CommonConfig.${name.startsWith('log-') && !/level|format/.test(name) ? 'LogConfig.' : ''}${name}`,

@@ -18,6 +18,7 @@ export const olderRules = {
   'a loop outlasts a handled Ctrl-C': 8,
   /** So a change of labels or replicas never replaced a task. */
   'an update keeps the order of mounts': 9,
+  'the mesh takes in every task': 9,
 } as const;
 
 export type OlderRule = keyof typeof olderRules;

@@ -389,6 +389,8 @@ export interface Balanced {
   readonly aliases: readonly string[];
   /** Routing mesh: port on every node → port of the station. */
   readonly published: ReadonlyMap<number, number>;
+  /** All of the station's ports in the routing mesh, whatever their protocol, as a text to compare. */
+  readonly ports: string;
 }
 
 /** A namespace connected to a network. */

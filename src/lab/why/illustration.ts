@@ -92,7 +92,8 @@ const depictions: Readonly<Record<EventKind, Depiction>> = {
   ]),
   ...drawn('networks', 'state', 'telling', [
     'allocator.exhausted', 'dns.unknown', 'dns.outside', 'dns.other-network', 'dns.pinned', 'dns.ambiguous',
-    'balancer.lag', 'balancer.no-tasks', 'balancer.no-gossip', 'balancer.expired', 'net.lost', 'net.too-large',
+    'balancer.lag', 'balancer.left-out', 'balancer.no-tasks', 'balancer.no-gossip', 'balancer.expired',
+    'net.lost', 'net.too-large',
     'net.checksum', 'net.no-route', 'net.unreached', 'net.partitioned', 'net.unattachable', 'port.wrong',
     'port.mistargeted', 'port.misdialed', 'port.closed', 'port.loopback', 'port.unpublished', 'port.no-mesh',
     'port.taken',

@@ -45,7 +45,7 @@ export type EventKind =
   | `proxy.${'unrouted' | 'labels'}`
   | `container.${'started' | 'exited' | 'crashed' | 'finished' | 'signaled' | 'oom' | 'paused' | 'changed' | 'not-restarted' | 'other-volume'}`
   | `dns.${'unknown' | 'outside' | 'other-network' | 'pinned' | 'ambiguous'}`
-  | `balancer.${'picked' | 'masked' | 'lag' | 'no-tasks' | 'no-gossip' | 'expired'}`
+  | `balancer.${'picked' | 'masked' | 'lag' | 'left-out' | 'no-tasks' | 'no-gossip' | 'expired'}`
   | `firewall.${'rule' | 'policy' | 'forwarding'}`
   | `net.${'sent' | 'visited' | 'tunnel' | 'lost' | 'too-large' | 'checksum' | 'no-route' | 'stale' | 'untrusted' | 'unreached' | 'partitioned' | 'unattachable' | 'bad-address' | 'own-machine'}`
   | `port.${'wrong' | 'mistargeted' | 'misdialed' | 'closed' | 'loopback' | 'unpublished' | 'no-manager' | 'host-mode' | 'no-mesh' | 'taken'}`

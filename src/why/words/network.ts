@@ -70,6 +70,16 @@ export const networkWords = {
     en: "{task} had only just started, and {host} hadn't heard of it yet, so it knew no task to send the request to.",
     ko: '{task|이/가} 막 시작된 참이라 {host}에는 아직 알려지지 않았고, 요청을 넘길 다른 태스크도 없었어요.',
   },
+  'balancer.left-out': {
+    rank: 'reason',
+    topic: 'ports',
+    en: "{service} had running tasks, but a bug of Engine 28 closed port {port} on {host} when the service's ports changed.",
+    ko: '{service}의 태스크는 실행 중이었지만, 공개한 포트가 바뀌면서 Engine 28의 버그로 {host}의 {port}번 포트가 닫혔어요.',
+    detail: {
+      en: 'Before 29.7, the routing mesh leaves out a task that starts while another still has the old ports. Once the update has ended, `docker service update --force` brings the ports back.',
+      ko: '29.7 이전의 라우팅 메시는 예전 포트를 쓰는 태스크가 남아 있을 때 시작한 태스크를 빠뜨려요. 업데이트가 끝난 뒤 `docker service update --force` 명령을 실행하면 포트가 다시 열려요.',
+    },
+  },
   'balancer.no-gossip': {
     rank: 'reason',
     topic: 'gossip',

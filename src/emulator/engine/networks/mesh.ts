@@ -1,10 +1,12 @@
 import type { Host } from '../../host/index.ts';
-import { NetError, type Segment } from '../../net/index.ts';
+import { NetError, type Segment, type Station } from '../../net/index.ts';
 import { millisecond, run, Signal, wait, type Cancel, type Co, type Routine } from '../../sim/index.ts';
 import type { Logger } from '../../swarm/logger.ts';
+import type { EngineTraits } from '../versions.ts';
 import { watchPeers } from './gossip-log.ts';
 import { openGossip } from './gossip-ports.ts';
 import { bridgeName, planEndpoint } from './network.ts';
+import { PortGenerations } from './port-generations.ts';
 import type { NetworkStore } from './store.ts';
 import { addVeth } from './veth.ts';
 
@@ -25,6 +27,9 @@ export class Mesh {
   /** Functions that close the published ports, by port. */
   readonly #ports = new Map<number, Cancel>();
   readonly #log: Logger;
+  readonly #traits: () => EngineTraits;
+  /** Undefined if this engine takes in every task. */
+  #generations: PortGenerations | undefined;
   #unwatchPeers: Cancel | undefined;
   #ingress: string | undefined;
   #closeGossip: Cancel | undefined;
@@ -33,7 +38,8 @@ export class Mesh {
   #setup: Routine | undefined;
   readonly #settled = new Signal<void>();
 
-  constructor(host: Host, networks: NetworkStore, log: Logger) {
+  constructor(host: Host, networks: NetworkStore, log: Logger, traits: () => EngineTraits) {
+    this.#traits = traits;
     this.#log = log;
     this.#host = host;
     this.#networks = networks;
@@ -101,7 +107,7 @@ export class Mesh {
     this.#unwatchPeers?.();
     this.#unwatch?.();
     this.#armed?.();
-    this.#unwatch = this.#armed = this.#ingress = undefined;
+    this.#unwatch = this.#armed = this.#ingress = this.#generations = undefined;
   }
 
   #segment(ingress: string): Segment {
@@ -116,13 +122,27 @@ export class Mesh {
   #balance(): void {
     this.#armed = undefined;
     const seen = this.#ingress === undefined ? [] : this.#segment(this.#ingress).seen(this.#host.name);
-    const ports = new Set(seen.flatMap(({ service }) => [...(service?.published.keys() ?? [])]));
+    const generations = this.#leaveOut(seen);
+    const mappings = seen.flatMap(({ service }) => [...(service?.published ?? [])]);
+    const ports = new Set(mappings.filter((mapping) => generations?.opens(...mapping) ?? true).map(([port]) => port));
     for (const [port, close] of this.#ports) {
       if (ports.has(port)) continue;
       close();
       this.#ports.delete(port);
     }
     for (const port of ports) if (!this.#ports.has(port)) this.#open(port);
+  }
+
+  /** Keeps tasks with changed ports out of the load balancer, if this engine has that bug. */
+  #leaveOut(seen: readonly Station[]): PortGenerations | undefined {
+    const network = this.#ingress === undefined ? undefined : this.#networks.byId(this.#ingress);
+    const isSound = this.#traits().balancesChangedPorts || this.#host.olderRules?.has('the mesh takes in every task');
+    if (!network?.subnet || isSound) return undefined;
+    const generations = (this.#generations ??= new PortGenerations());
+    for (const { vip } of generations.follow(seen))
+      this.#log('error', `Failed add IP alias ${vip} to network ${network.id} LB endpoint interface eth0: file exists`);
+    this.#networks.overlayOf(network).leaveOut(generations.leftOut);
+    return generations;
   }
 
   /**

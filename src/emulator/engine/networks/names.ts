@@ -79,9 +79,9 @@ export function balancedOn(network: NodeNetwork, container: Container): Balanced
   if (!task || !inService(container) || network.scope !== 'swarm') return undefined;
   const { serviceId, serviceName, endpoint } = task;
   const vip = endpoint?.virtualIps.find(({ networkId }) => networkId === network.id)?.addr.split('/')[0];
-  const ports = network.spec.Ingress ? (endpoint?.ports ?? []) : [];
+  const ports = network.spec.Ingress ? (endpoint?.ports ?? []).filter(({ PublishMode }) => PublishMode !== 'host') : [];
   const published = ports
-    .filter(({ PublishMode, Protocol }) => PublishMode !== 'host' && (Protocol ?? 'tcp') === 'tcp')
+    .filter(({ Protocol }) => (Protocol ?? 'tcp') === 'tcp')
     .map(({ PublishedPort = 0, TargetPort = 0 }) => [PublishedPort, TargetPort] as const);
   return {
     id: serviceId,
@@ -89,5 +89,8 @@ export function balancedOn(network: NodeNetwork, container: Container): Balanced
     vip,
     aliases: container.endpoints.get(network.name)?.aliases ?? [],
     published: new Map(published),
+    ports: ports
+      .map(({ PublishedPort, TargetPort, Protocol = 'tcp' }) => `${PublishedPort}:${TargetPort}/${Protocol}`)
+      .join(),
   };
 }

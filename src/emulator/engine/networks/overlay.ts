@@ -42,6 +42,7 @@ export class Overlay implements LoadBalancer {
   #services: (VirtualService & { readonly stations: readonly Station[] })[] = [];
   #rules: readonly string[] = [];
   #revision = -1;
+  #leftOut: ReadonlySet<string> = new Set();
 
   constructor(host: Netns, network: NodeNetwork, node: Node) {
     const { id, gateway, subnet, spec } = network;
@@ -93,6 +94,12 @@ export class Overlay implements LoadBalancer {
     this.#revision = -1;
   }
 
+  /** Sends no connections to the stations with these IDs. */
+  leaveOut(ids: ReadonlySet<string>): void {
+    if (ids.size > 0 || this.#leftOut.size > 0) this.#revision = -1;
+    this.#leftOut = ids;
+  }
+
   close(): void {
     this.#segment.balancers.delete(this.sandbox.machine);
     this.sandbox.close();
@@ -127,8 +134,9 @@ export class Overlay implements LoadBalancer {
     this.#revision = this.#segment.revision;
     const { machine, netfilter } = this.sandbox;
     const { id, subnet } = this.#network;
-    this.#services = [...this.#segment.virtual(machine)].flatMap(([vip, stations]) => {
-      const mark = this.#node.markOf(id, stations[0]!.service!.id);
+    this.#services = [...this.#segment.virtual(machine)].flatMap(([vip, all]) => {
+      const stations = all.filter((station) => !this.#leftOut.has(station.id));
+      const mark = stations[0] && this.#node.markOf(id, stations[0].service!.id);
       const known = this.#services.find((service) => service.mark === mark)?.backends;
       const usage = (address: string): BackendUsage =>
         known?.get(address) ?? {

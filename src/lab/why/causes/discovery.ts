@@ -1,3 +1,4 @@
+import { engineFor } from '../../../emulator/api/releases.ts';
 import type { Netns } from '../../../emulator/net/index.ts';
 import { second } from '../../../emulator/sim/index.ts';
 import { networksOf } from '../../../emulator/swarm/allocator/allocator.ts';
@@ -25,8 +26,19 @@ export const namesOf = (service: Service): string[] =>
 const networkNames = (past: Past, service: Service): string[] =>
   networksOf(service).map(({ Target }) => past.known('network', Target)?.spec.Name ?? Target);
 
-/** Why a host knows of no working task of a service. */
-export function whyNoBackends(past: Past, service: Service, host: string): Cause {
+/** Whether a host's routing mesh may have left out a service's running tasks: see engine/networks/port-generations.ts. */
+function mayLeaveOut(past: Past, service: Service, host: string): boolean {
+  const node = past.get('node', past.last('membership', host)?.nodeId ?? '');
+  const tasks = past.allKnown('task').filter(({ serviceId, endpoint }) => serviceId === service.id && endpoint);
+  const lists = new Set(tasks.map(({ endpoint }) => JSON.stringify(endpoint?.ports)));
+  return engineFor(node?.description?.Engine.EngineVersion) === 28 && lists.size > 1;
+}
+
+/**
+ * Why a host knows of no working task of a service.
+ * @param port the published port that was asked, if any
+ */
+export function whyNoBackends(past: Past, service: Service, host: string, port?: number): Cause {
   const facts = { service: service.spec.Name, host };
   const running = currentTasks(past, service).filter(isRunning);
   const others = running.map(({ nodeId }) => past.hostOf(nodeId));
@@ -39,6 +51,9 @@ export function whyNoBackends(past: Past, service: Service, host: string): Cause
     ...running.flatMap((task) => whyJustEnded(past, task)),
   ];
   const newcomer = running.find(({ id }) => past.earlier(gossipTime).get('task', id)?.status.state !== 'running');
+  const mayLag = newcomer && service.spec.UpdateConfig?.Order !== 'start-first';
+  if (!cause && !mayLag && port !== undefined && running.length > 0 && mayLeaveOut(past, service, host))
+    return past.event('balancer.left-out', { ...facts, port }, whoSet(past, service.id, /^Ports/));
   if (!cause && newcomer)
     return past.event('balancer.lag', { ...facts, task: past.nameOf(newcomer) }, [whyCreated(past, newcomer)]);
   return past.event('balancer.no-tasks', facts, past.orUnknown(cause ? [cause] : []));
@@ -135,7 +150,7 @@ export function whyPortClosed(past: Past, host: string, port: number): Cause {
   const membership = past.last('membership', host);
   const absence = membership ? anyOf(whyAbsent(past, host)) : [past.event('host.outside', { host })];
   if (absence.length > 0) return past.event('port.no-mesh', facts, absence);
-  if (portOf(service, port)!.PublishMode !== 'host') return whyNoBackends(past, service, host);
+  if (portOf(service, port)!.PublishMode !== 'host') return whyNoBackends(past, service, host, port);
   const task = currentTasks(past, service).find(({ nodeId }) => nodeId === membership?.nodeId);
   const node = past.get('node', membership?.nodeId ?? '');
   const excluded =

@@ -26,6 +26,12 @@ export const requestCases: Readonly<Record<string, Case>> = {
     /host mode/,
     '0',
   ],
+  'a port that Engine 28 closed in an update': [
+    [web('-p 80:80 --update-order start-first'), 3, update('--publish-add 81:80'), 15, 'curl 127.0.0.1'],
+    'request',
+    /bug of Engine 28/,
+    '2',
+  ],
   'a visit to an empty service': [
     [web('-p 80:80'), 3, { type: 'visitors', port: 80 }, 1, update('--replicas 0'), 9],
     'visit',

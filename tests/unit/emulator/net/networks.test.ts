@@ -24,7 +24,7 @@ function wires() {
       return station && { to: station.plug, address, port, source: `10.0.0.${String(n + 1)}` };
     };
     const vip = '10.0.0.100';
-    const service = { id: 's', name: 'Web', vip, aliases: ['www'], published: new Map<number, number>() };
+    const service = { id: 's', name: 'Web', vip, aliases: ['www'], published: new Map<number, number>(), ports: '' };
     const station = {
       id: machine.name,
       plug,

@@ -1,6 +1,7 @@
 import { stringify } from 'yaml';
 import { merging, type Proposal } from '../fixes/edit.ts';
 import { hideValuesIn } from '../hiding/messages.ts';
+import type { EngineChoice } from '../../../../lab/port.ts';
 import type { ReadFiles } from '../lines.ts';
 import type { Observations } from '../observations.ts';
 import type { ServiceContent, StackContent } from '../stack-content.ts';
@@ -25,6 +26,7 @@ export interface Context {
   readonly standIns: readonly string[];
   /** A copy of the user's swarm, an invented one of the given size, or one with more hosts because the files need them. */
   readonly swarm: 'imported' | 'sized' | 'enlarged';
+  readonly engine: EngineChoice;
   /** What the user has stated, so that it's no guess. */
   readonly stated: Partial<Assumptions> & { readonly name: boolean };
   /** Whether findings may contain free-form values. The other fields always have them. */

@@ -15,6 +15,7 @@ export function contextOf(setup: RehearsalSetup, { facts, content, deployed, run
     files: input.stack.files,
     supplied: [...(running?.supplied ?? []), ...deployed.supplied],
     standIns: setup.ownImages,
+    engine: setup.engine,
     swarm: !setup.isInvented ? 'imported' : setup.size.hosts > setup.assumptions.hosts ? 'enlarged' : 'sized',
     // If the user's swarm has services under this name, it's the right one.
     stated: { ...input.assumptions, name: input.isNameStated || (!running && observed.before.size > 0) },

@@ -131,6 +131,21 @@ const serverError: Text = {
   en: '{service} runs, but port {port} responds with status {status}. Check its logs and the services that it depends on.',
 };
 
+const leftOut: Text = {
+  ko: '{service|은/는} 실행 중인데 {port}번 포트가 닫혀요. Engine 29.7 이전에는 start-first 서비스의 포트를 바꾸면 모든 포트가 닫히거든요. 엔진을 업그레이드하거나, 이번 배포만 stop-first로 하세요.',
+  en: '{service} runs, but port {port} is closed. Before Engine 29.7, changing the ports of a start-first service closes all of them. Upgrade the engine, or use stop-first for this deployment.',
+};
+
+/** Whether the deployment has met the bug in emulator/engine/networks/port-generations.ts. */
+function isLeftOut({ engine, observed }: Context, service: string, port: number): boolean {
+  const inMesh = (state: typeof observed.before) =>
+    state.get(service)?.ports.filter(({ PublishMode }) => PublishMode !== 'host') ?? [];
+  const [before, now] = [inMesh(observed.before), inMesh(observed.deployed)];
+  const hasChanged = before.length > 0 && JSON.stringify(before) !== JSON.stringify(now);
+  const startsFirst = observed.deployed.get(service)?.spec.UpdateConfig?.Order === 'start-first';
+  return engine === 28 && startsFirst && hasChanged && now.some(({ PublishedPort }) => PublishedPort === port);
+}
+
 /** Published ports on which nothing responds although the service runs. */
 export const silentPorts: Rule = (context) =>
   context.facts.silentPorts.flatMap((port): Draft[] => {
@@ -139,7 +154,8 @@ export const silentPorts: Rule = (context) =>
     // A service that doesn't run has a finding of its own.
     if (!service || !content || context.facts.notUp.some((each) => each.service === service)) return [];
     const target = content.ports?.find(({ published }) => published === port)?.target ?? 80;
-    const guess = guessForPort(context, service);
+    const isClosed = isLeftOut(context, service, port);
+    const guess = isClosed ? undefined : guessForPort(context, service);
     // Only ports that responded before the deployment get requests during it.
     const { isNext = true, services = [] } = context.facts.release ?? {};
     const responded = !isNext && services.some(({ ports }) => ports.some((each) => each.port === port));
@@ -147,7 +163,7 @@ export const silentPorts: Rule = (context) =>
     // Many files publish a spare port, such as 443 before there is a certificate.
     const isSpare = content.ports?.some(({ published = 0 }) => !context.facts.silentPorts.includes(published)) ?? false;
     const isGeneral = !responded && (guess !== undefined || isSpare || status >= 500);
-    const text = content.deploy?.replicas === 0 ? noTasks : status >= 500 ? serverError : silence;
+    const text = content.deploy?.replicas === 0 ? noTasks : status >= 500 ? serverError : isClosed ? leftOut : silence;
     return [
       {
         kind: 'silent-port',

@@ -55,6 +55,15 @@ test('a port that responds with an error has a listener', async () => {
   expect(what.en).toContain('status 502');
 });
 
+test('Engine 28 is blamed for the ports that it closes when a start-first service gains one', async () => {
+  const publishing = (ports: string) =>
+    stackOf(`services:\n  web: { image: nginx, ports: [${ports}], deploy: { update_config: { order: start-first } } }`);
+  const input = { name: 'shop', before: publishing('"80:80"'), stack: publishing('"80:80", "81:80"'), ...quick };
+  const { severity, what } = findingIn(await rehearse({ ...input, engine: 28 }), 'silent-port');
+  expect([severity, what.en]).toEqual(['error', expect.stringContaining('Before Engine 29.7')]);
+  expect((await rehearse({ ...input, engine: 29 })).silentPorts).toEqual([]);
+});
+
 test('the restart policy is blamed only if it refused a new task', async () => {
   const stack = stackOf(`services:
   web: { image: "nginx:1.27", deploy: { placement: { constraints: [node.hostname == a] } } }

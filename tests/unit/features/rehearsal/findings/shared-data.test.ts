@@ -55,6 +55,7 @@ function findingsFor(app: ServiceContent, more: Partial<Facts> = {}): Finding[] 
     observed: { before: new Map(), deployed: new Map(), problems: [], stderr: '', ...swarm },
     variables: { values: {}, assumed: [], unset: [], empty: [], areStated: false, named: [] },
     swarm: 'sized',
+    engine: 29,
     stated: { name: true },
   });
 }
