@@ -87,7 +87,7 @@ export function viewOf(daemon: Daemon): EngineView {
     volumeFiles: () => {
       // A loop, because this runs after every event, and `flatMap` is slow.
       const files: (readonly [string, string])[] = [];
-      for (const volume of daemon.volumes.all)
+      for (const volume of daemon.volumes.filled)
         for (const [path, text] of textsIn(daemon.host.root.files, daemon.volumes.mountpoint(volume), volume.labels))
           files.push([`${volume.name}${path}`, text]);
       return files;

@@ -71,6 +71,9 @@ export interface FileSystem {
    * name. None if there is no such directory. Faster than `list`, `stat` and `readFile`, which resolve every path.
    */
   smallFiles: (path: string, most: number, longest: number) => (readonly [string, string])[];
+  /** Whether there is a directory with anything in it. The answer holds until `revision` changes. */
+  hasEntries: (path: string) => boolean;
+  readonly revision: number;
   mkdir: (path: string, options?: { parents?: boolean; mode?: number }) => void;
   symlink: (target: string, path: string) => void;
   rename: (from: string, to: string) => void;

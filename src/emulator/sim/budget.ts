@@ -16,6 +16,10 @@ export const limits = {
   memory: 2 ** 26,
   /** Bytes that programs write to one file system. */
   disk: 2 ** 27,
+  /** Files and folders that programs can bring one file system to. */
+  files: 30_000,
+  /** Levels of folders in folders. */
+  levels: 200,
   /** Processes that one command line or container has at a time. */
   processes: 1024,
   /** Requests that a load test has under way at a time. This is also the limit of the real `ab`. */
@@ -80,7 +84,7 @@ export interface Account {
 
 /** Counts the work of a lab's coroutines. */
 export class Budget {
-  /** The most tasks that the services of a swarm may ask for, and the most other containers of a host. */
+  /** The most tasks that the services of a swarm may ask for, and the most other containers, or volumes, of a host. */
   readonly maxTasks: number;
   /** That of the running coroutine. Other code, such as the view's, isn't counted, so looking can't change a replay. */
   account: Account | undefined;

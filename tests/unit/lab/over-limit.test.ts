@@ -38,6 +38,9 @@ it.each([
   ["jq -n '[range(1e9)] | length'", 'it computes too much at once'],
   [`printf '%200000s' | jq -R 'gsub(" "; "x")'`, 'it computes too much at once'],
   ['seq 60000 > many; grep -f many many', 'it computes too much at once'],
+  ['seq 7000 > a; tac a > b; diff a b', 'it computes too much at once'],
+  [`python3 -c "print('\\n' * 2000000)" > a; diff a /dev/null`, 'it needs a list of more than 1048576 items'],
+  ['sort /dev/zero', 'it needs more than 64 MiB of memory'],
   ["jq -n 'reduce range(60) as $i (1; [., .])'", 'it needs more than 64 MiB of memory'],
   ["jq -n 'def f: f; f'", 'it nests too deeply'],
   ["printf '%400000000s' a", 'it needs a text of more than 16 MiB'],
@@ -86,6 +89,47 @@ it('refuses to fill a file system beyond its limit, and has room again after a d
   const { stderr } = await runCommand(lab, 'one', 'for i in {1..20}; do cat /big > f$i || break; done');
   expect(stderr).toBe('cat: write error: Swarmbox limits the files of a file system to 128 MiB\n');
   expect((await runCommand(lab, 'one', 'rm f*; cat /big > again')).exit).toBe(0);
+});
+
+it.each([
+  'for i in $(seq 40); do mkdir -p a; cp -r a b || break; mv b a/b$i; done',
+  'mkdir a; for i in $(seq 400); do mkdir -p a/$i/$(seq -s / 99) || break; done',
+  'mkdir a; for i in $(seq 4000); do true > a/$i || break; done',
+])('limits the number of files that %s makes, and keeps the engine working', async (line) => {
+  const lab = createLab(header);
+  const { files } = lab.cluster.machines.get('one')!.host.root;
+  for (let i = 0; i < limits.files - 3000; i++) files.mkdir(`/${i}`);
+  const { stderr } = await runCommand(lab, 'one', line);
+  expect(stderr).toMatch(/^.*: Swarmbox limits a file system to 30000 files and folders\n$/);
+  const next = 'docker run --rm -v data:/data alpine touch /data/new && rm -r a && mkdir again';
+  expect((await runCommand(lab, 'one', next)).exit).toBe(0);
+});
+
+it.each(['mkdir -p $(seq -s / 300)', 'mkdir a; for i in $(seq 300); do mkdir b; mv a b || break; mv b a; done'])(
+  'limits how deeply %s nests folders',
+  async (line) => {
+    const { stderr } = await runCommand(createLab(header), 'one', line);
+    expect(stderr).toMatch(/^.*: Swarmbox limits folders to 200 levels\n$/);
+  },
+);
+
+it('names the limit on a file for any length that head is asked for', async () => {
+  const { stderr } = await runCommand(createLab(header), 'one', 'head -c 5G /dev/zero > big');
+  expect(stderr).toBe('head: write error: Swarmbox limits files to 16 MiB\n');
+});
+
+it('compares a long file with a short one', async () => {
+  const line = 'seq 50000 > a; seq 2 2 100 > b; diff a b | grep -c "^<"';
+  expect((await runCommand(createLab(header), 'one', line)).stdout).toBe('49950\n');
+});
+
+it('limits the volumes of a host, but still finds those that exist', async () => {
+  const lab = createLab(header, { maxTasks: 2 });
+  const { stdout, stderr } = await runCommand(lab, 'one', "for v in aa bb cc '' aa; do docker volume create $v; done");
+  expect(stdout).toBe('aa\nbb\naa\n');
+  expect(stderr).toBe(
+    'Error response from daemon: more than 2 volumes on a host are not emulated by Swarmbox\n'.repeat(2),
+  );
 });
 
 it('limits the tasks of all services together, however they are asked for', async () => {

@@ -66,6 +66,9 @@ export function routes(daemon: Daemon): Route[] {
       function* (call) {
         const body = objectBody<VolumeCreate>(call, 'volume.CreateOptions');
         if (body.ClusterVolumeSpec) throw new ApiError(501, 'cluster volumes are not emulated by Swarmbox');
+        const { maxTasks } = daemon.clock.budget;
+        if (volumes.all.length >= maxTasks && !volumes.find(body.Name ?? ''))
+          throw new ApiError(400, `more than ${maxTasks} volumes on a host are not emulated by Swarmbox`);
         const driver = body.Driver || 'local';
         if (driver !== 'local' && !volumes.find(body.Name ?? '')) yield* searchPlugin(daemon);
         const volume = createVolume(daemon, {

@@ -32,6 +32,7 @@ export class VolumeStore {
   readonly #events: Events;
   readonly #volumes = new Map<string, Volume>();
   #sorted: readonly Volume[] | undefined;
+  #filled: { readonly revision: number; readonly volumes: readonly Volume[] } | undefined;
   /** The volumes whose devices are mounted, with the IDs of the containers that use them. */
   readonly #mounted = new Map<Volume, Set<string>>();
 
@@ -42,6 +43,15 @@ export class VolumeStore {
 
   get all(): readonly Volume[] {
     return (this.#sorted ??= [...this.#volumes.values()].sort((a, b) => (a.name < b.name ? -1 : 1)));
+  }
+
+  /** Those that aren't empty. The view asks after every event. */
+  get filled(): readonly Volume[] {
+    const { files } = this.#host.root;
+    const { revision } = files;
+    if (this.#filled?.revision !== revision)
+      this.#filled = { revision, volumes: this.all.filter((volume) => files.hasEntries(this.mountpoint(volume))) };
+    return this.#filled.volumes;
   }
 
   mountpoint(volume: Volume): string {

@@ -10,8 +10,11 @@ interface Behaviour {
   write?: () => void;
 }
 
+/** The most characters that one read of /dev/zero returns. */
+const ZEROS = 2 ** 20;
+
 function* zeros(max: number): Co<string> {
-  return '\0'.repeat(max);
+  return '\0'.repeat(Math.min(max, ZEROS));
 }
 
 export const noisePart = () => import('./noise.ts');

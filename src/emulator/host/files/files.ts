@@ -28,6 +28,9 @@ export const SETGID = 0o2000;
 /** The cost of resolving a short path. */
 const LOOKUP_STEPS = 2;
 
+/** The files and folders among which `smallFiles` looks. */
+const MOST_LOOKED_AT = 500;
+
 /** The file system of one space: a tree with mounts. */
 export class Files implements FileSystem {
   readonly disk: Disk;
@@ -43,6 +46,10 @@ export class Files implements FileSystem {
 
   get mounts(): readonly MountEntry[] {
     return this.#mounts;
+  }
+
+  get revision(): number {
+    return this.disk.revision;
   }
 
   /** Resolves a path. Throws like `walk`, and ENOENT for a missing directory. */
@@ -172,10 +179,22 @@ export class Files implements FileSystem {
     return [...node.entries.keys()].sort();
   }
 
+  hasEntries(path: string): boolean {
+    const node = this.#find(path);
+    return node?.kind === 'directory' && node.entries.size > 0;
+  }
+
   smallFiles(path: string, most: number, longest: number): (readonly [string, string])[] {
     const found: (readonly [string, string])[] = [];
+    // This runs after every event, so it gives up on a huge folder.
+    let left = MOST_LOOKED_AT;
     const look = ({ entries }: Directory, below: string): void => {
-      for (const name of [...entries.keys()].sort()) {
+      const names: string[] = [];
+      for (const name of entries.keys()) {
+        if (left-- <= 0) break;
+        names.push(name);
+      }
+      for (const name of names.sort()) {
         if (found.length === most) return;
         const inside = `${below}/${name}`;
         const entry = entries.get(name)!;
@@ -279,6 +298,7 @@ export class Files implements FileSystem {
     } else if ((this.node(entry.target).kind === 'directory') !== isDirectory) throw new Errno('ENOTDIR');
     this.#covers.set(this.node(entry.target), entry);
     this.#mounts.push(entry);
+    this.disk.revision++;
     this.#walker = undefined;
   }
 
@@ -296,6 +316,7 @@ export class Files implements FileSystem {
     if (!entry || entry === this.#mounts[0]) throw new Errno('EINVAL');
     for (const [node, over] of this.#covers) if (over === entry) this.#covers.delete(node);
     this.#mounts = this.#mounts.filter((mount) => mount !== entry);
+    this.disk.revision++;
     this.#walker = undefined;
   }
 
@@ -327,12 +348,14 @@ export class Files implements FileSystem {
     if (spot.directory.isRemoved) throw new Errno('ENOENT');
     if (spot.directory.refusal) throw new Errno('EPERM', spot.directory.refusal);
     spot.directory.entries.set(spot.name, node);
+    this.disk.revision++;
     spot.directory.mtime = spot.directory.ctime = node.ctime = this.disk.now;
   }
 
   #leave(spot: ResolvedPath, directory: Directory): void {
     if (spot.mount.readOnly) throw new Errno('EROFS');
     directory.entries.delete(spot.name);
+    this.disk.revision++;
     this.#trace(spot.path, 'removed');
     directory.mtime = directory.ctime = this.disk.now;
   }

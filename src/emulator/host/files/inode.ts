@@ -73,9 +73,13 @@ export class Disk {
   /** Whether something outside the lab fills the disk. */
   #filled = false;
   readonly clock: Clock;
+  /** Grows whenever a file or a mount comes or goes. */
+  revision = 0;
   #last = 2;
   /** Characters that files have grown by since a tree was last found to be small enough. */
   #grown = 0;
+  /** By the root of a tree: how many more files it can certainly take, and the revision at which they were last counted. */
+  readonly #room = new WeakMap<Inode, { files: number; counted?: number }>();
 
   constructor(clock: Clock) {
     this.clock = clock;
@@ -104,6 +108,23 @@ export class Disk {
     if (sizeBelow(rootOf(tree)) + to - from > limits.disk)
       throw new Errno('ENOSPC', `Swarmbox limits the files of a file system to ${mebibytes(limits.disk)}`);
     this.#grown = 0;
+  }
+
+  /** Called before a program adds files or folders to a tree. Throws ENOSPC if it would have too many. */
+  allowMore(tree: Tree, count: number): void {
+    const root = rootOf(tree);
+    // Few trees ever get this many, and need counting at all.
+    const room = this.#room.get(root) ?? { files: limits.files / 8 };
+    this.#room.set(root, room);
+    if (room.files < count && room.counted !== this.revision) {
+      const { files } = extentOf(root);
+      this.clock.budget.spend(files);
+      room.files = limits.files - files;
+      room.counted = this.revision;
+    }
+    if (room.files < count)
+      throw new Errno('ENOSPC', `Swarmbox limits a file system to ${limits.files} files and folders`);
+    room.files -= count;
   }
 
   make<B extends Body>(body: B, mode = MODES[body.kind], uid = 0, gid = 0): Attributes & B {
@@ -136,6 +157,19 @@ export function sizeBelow(node: Inode, size = (length: number): number => length
   if (node.kind === 'file') return size(node.content.length);
   if (node.kind !== 'directory') return 0;
   return [...node.entries.values()].reduce((sum, child) => sum + sizeBelow(child, size), 0);
+}
+
+/** How many files and folders are below an inode, and how many levels they make. */
+export function extentOf(node: Inode): { files: number; levels: number } {
+  let [files, levels] = [0, 0];
+  const visit = (each: Inode, level: number): void => {
+    if (level > levels) levels = level;
+    if (each.kind !== 'directory') return;
+    files += each.entries.size;
+    for (const child of each.entries.values()) visit(child, level + 1);
+  };
+  visit(node, 0);
+  return { files, levels };
 }
 
 /** A directory whose entries are created when they are first needed. */

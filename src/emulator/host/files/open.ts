@@ -1,6 +1,7 @@
 import type { Co } from '../../sim/index.ts';
 import { openDevice } from './device.ts';
 import { permits } from '../process/execute.ts';
+import { checkCreation } from './file-limits.ts';
 import { contentOf, storeOf, type Files } from './files.ts';
 import type { Disk, Inode } from './inode.ts';
 import { adopt, Handle, type Owner, type Stream } from './open-file.ts';
@@ -29,6 +30,7 @@ export function openPath(self: Opener, path: string, mode: keyof typeof RIGHTS):
   const asked = there ?? (mode === 'r' ? undefined : directory);
   if (asked && !permits(asked, user, there ? RIGHTS[mode] : WRITE)) throw new Errno('EACCES');
   if (there?.kind === 'device') return device(self, there.device);
+  if (!there && mode !== 'r') checkCreation(files, absolute);
   const isKept = mode === 'r' || storeOf(spot) !== undefined || (mode === 'w' && files.cleared(absolute));
   const node = isKept ? files.node(absolute) : files.writable(absolute, { uid: user.uid, gid: user.gid });
   if (!there) node.mode = 0o666 & ~self.umask;

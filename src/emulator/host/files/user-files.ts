@@ -1,7 +1,8 @@
 import { isInGroup, permits } from '../process/execute.ts';
 import { Errno } from '../errno.ts';
 import type { Stat } from './file-types.ts';
-import { SETGID } from './files.ts';
+import { checkCreation, checkMove } from './file-limits.ts';
+import { SETGID, type Files } from './files.ts';
 import type { FileSystem, Process } from '../types.ts';
 
 const [READ, WRITE, SEARCH] = [4, 2, 1];
@@ -111,6 +112,32 @@ export function filesFor(files: FileSystem, self: Process): FileSystem {
     },
   };
   return overriding(files, guarded);
+}
+
+/** A file system in which new files count towards the lab's limits. */
+export function withLimits(files: Files): FileSystem {
+  return overriding(files, {
+    writeFile(path, content, options) {
+      checkCreation(files, path);
+      files.writeFile(path, content, options);
+    },
+    writeProgram(path, program) {
+      checkCreation(files, path);
+      files.writeProgram(path, program);
+    },
+    mkdir(path, options) {
+      checkCreation(files, path);
+      files.mkdir(path, options);
+    },
+    symlink(target, path) {
+      checkCreation(files, path);
+      files.symlink(target, path);
+    },
+    rename(from, to) {
+      checkMove(files, from, to);
+      files.rename(from, to);
+    },
+  });
 }
 
 export const USUAL_UMASK = 0o022;

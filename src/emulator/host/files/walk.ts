@@ -34,8 +34,8 @@ interface Lookup {
 const MAX_LINKS = 40;
 const MAX_PATH = 4096;
 const MAX_NAME = 255;
-/** How many paths a `Walker` remembers. */
-const KEPT = 256;
+/** How many paths a `Walker` remembers. The view asks for that of every volume, again and again. */
+const KEPT = 2048;
 
 /** Where the next name in a path begins, after slashes and `.`; the path's length if there is none. */
 function nextName(path: string, from: number): number {

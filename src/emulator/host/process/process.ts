@@ -20,7 +20,7 @@ import { NetworkOfProcess, type SpaceOfNetwork } from './process-network.ts';
 import { createPipe } from '../files/pipe.ts';
 import { closedFile, openPath } from '../files/open.ts';
 import { SignalsOfProcess, statusAfter, type Disposition } from './process-signals.ts';
-import { filesFor, USUAL_UMASK, withUmask } from '../files/user-files.ts';
+import { filesFor, USUAL_UMASK, withLimits, withUmask } from '../files/user-files.ts';
 import { Errno } from '../errno.ts';
 import { Interrupted, type Signal } from './signals.ts';
 import type { OpenFile, Terminal } from '../files/file-types.ts';
@@ -133,7 +133,7 @@ export class LinuxProcess implements Process, Owner {
   }
 
   get disk(): FileSystem {
-    return filesFor(withUmask(this.space.files, this.umask), this);
+    return filesFor(withUmask(withLimits(this.space.files), this.umask), this);
   }
 
   get clock(): Clock {
@@ -213,7 +213,7 @@ export class LinuxProcess implements Process, Owner {
 
   *hold(length: number): Co<void> {
     yield* this.growTo(length);
-    if (length > limits.memory) yield* this.#starve();
+    if (length > limits.memory) yield* this.#exhaust();
   }
 
   *growTo(bytes: number): Co<void> {
@@ -396,13 +396,19 @@ export class LinuxProcess implements Process, Owner {
       return yield* program(this);
     } catch (error) {
       if (isSignal(error)) throw error;
-      if (isOutOfMemory(error)) yield* this.#starve();
+      if (isOutOfMemory(error)) yield* this.#exhaust();
       const [what, status] = crashReport(error);
       yield* this.printError(`${this.argv[0] ?? ''}: ${what}\n`);
       // People let a program grow in order to see a container's memory limit at work.
       if (error instanceof OverLimit && error.isAboutMemory && this.space.memory !== undefined) yield* this.#starve();
       return status;
     }
+  }
+
+  /** The same as `#starve`, where it's the lab's limit rather than the machine's memory. */
+  *#exhaust(): Co<never> {
+    yield* this.printError(`${this.argv[0] ?? ''}: ${new OverLimit('memory').message}\n`);
+    return yield* this.#starve();
   }
 
   /** Kills the process like the kernel when it needs more memory than there is. */

@@ -1,4 +1,4 @@
-import { checkSteps } from '../../sim/index.ts';
+import { checkSteps, limits, listLength } from '../../sim/index.ts';
 
 /** A run of lines that differ: half-open ranges in both files. */
 export interface Hunk {
@@ -6,7 +6,7 @@ export interface Hunk {
   b: [number, number];
 }
 
-/** The differences of two lists of lines by their longest common subsequence. */
+/** The differences of two lists of lines by their longest common subsequence. Throws OverLimit if they are too many. */
 export function hunksOf(a: readonly string[], b: readonly string[]): Hunk[] {
   let head = 0;
   while (head < a.length && head < b.length && a[head] === b[head]) head++;
@@ -14,11 +14,12 @@ export function hunksOf(a: readonly string[], b: readonly string[]): Hunk[] {
   while (endA > head && endB > head && a[endA - 1] === b[endB - 1]) [endA, endB] = [endA - 1, endB - 1];
   const [rows, cols] = [endA - head, endB - head];
   checkSteps((rows * cols) / 8);
-  const table = Array.from({ length: rows + 1 }, () => new Uint32Array(cols + 1));
-  const at = (i: number, j: number): number => table[i]?.[j] ?? 0;
+  // No common subsequence is longer than the shorter side, which the limit keeps within 16 bits.
+  const table = new Uint16Array((rows + 1) * (cols + 1));
+  const at = (i: number, j: number): number => table[i * (cols + 1) + j]!;
   for (let i = rows - 1; i >= 0; i--)
     for (let j = cols - 1; j >= 0; j--)
-      (table[i] as Uint32Array)[j] =
+      table[i * (cols + 1) + j] =
         a[head + i] === b[head + j] ? at(i + 1, j + 1) + 1 : Math.max(at(i + 1, j), at(i, j + 1));
   const hunks: Hunk[] = [];
   let [i, j] = [0, 0];
@@ -38,7 +39,8 @@ export function hunksOf(a: readonly string[], b: readonly string[]): Hunk[] {
 
 /** A text's lines, where one without a final newline carries diff's note about that. */
 export function diffLines(text: string): string[] {
-  const all = text.split('\n');
+  const all = text.split('\n', limits.items + 1);
+  listLength(all.length);
   const tail = all.pop();
   return tail ? [...all, `${tail}\n\\ No newline at end of file`] : all;
 }

@@ -48,14 +48,13 @@ export function isWithin(address: string, subnet: string): boolean {
 /** The lowest free subnet of a size in some pools; undefined if there is none (models moby libnetwork/ipams). */
 export function freeSubnet(pools: readonly Subnet[], prefix: number, taken: readonly Subnet[]): Subnet | undefined {
   const step = 2 ** (32 - prefix);
-  for (const pool of pools)
-    for (let base = pool.base; base < pool.base + sizeOf(pool);) {
-      const subnet = { base, prefix };
-      const clash = taken.find((other) => overlaps(subnet, other));
-      if (!clash) return subnet;
-      const after = clash.base + sizeOf(clash);
-      base = pool.base + Math.max(1, Math.ceil((after - pool.base) / step)) * step;
-      if (base <= subnet.base) base = subnet.base + step;
-    }
+  const sorted = taken.toSorted((a, b) => a.base - b.base);
+  for (const pool of pools) {
+    let { base } = pool;
+    for (const other of sorted)
+      if (overlaps({ base, prefix }, other))
+        base = Math.max(base + step, pool.base + Math.ceil((other.base + sizeOf(other) - pool.base) / step) * step);
+    if (base < pool.base + sizeOf(pool)) return { base, prefix };
+  }
   return undefined;
 }
