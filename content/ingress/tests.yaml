@@ -131,7 +131,7 @@ firewall:
       unmet: narrow
     - actions:
         - host: swarm-worker1
-          run: ufw allow 22,7946/tcp && ufw allow 4789,7946/udp && ufw deny 8080 && ufw deny 80 && ufw --force enable
+          run: ufw allow from 192.168.99.0/24 to any port 7946 && ufw allow from 192.168.99.0/24 to any port 4789 proto udp && ufw deny 8080 && ufw deny 80 && ufw --force enable
       unmet: closed
     - actions:
         - docker service scale hostname=0

@@ -134,7 +134,7 @@ new-node:
       unmet: new-node-works
       message:
         en: Join swarm-worker3 as a worker, and give it a few seconds.
-        ko: swarm-worker3을 워커로 참여시키고 몇 초 기다리세요.
+        ko: swarm-worker3을 워커로 참가시키고 몇 초 기다리세요.
     - actions:
         - host: swarm-worker3
           run: docker swarm join --token {worker-token} 192.168.99.101:2377

@@ -47,7 +47,10 @@ export const adaptations: Readonly<Record<string, Adaptation>> = {
           'iptables -A INPUT -i lo -j ACCEPT && iptables -A INPUT -m conntrack --ctstate ESTABLISHED -j ACCEPT && for port in tcp:22 tcp:80 tcp:7946 udp:7946 udp:4789; do iptables -A INPUT -p ${port%:*} --dport ${port#*:} -j ACCEPT; done && iptables -P INPUT DROP',
         )
         .replace('ufw status', 'iptables -S INPUT')
-        .replace('ufw allow 2377/tcp', 'iptables -A INPUT -p tcp --dport 2377 -j ACCEPT'),
+        .replace(
+          /ufw allow from (\S+) to any port 2377 proto tcp/,
+          'iptables -A INPUT -s $1 -p tcp --dport 2377 -j ACCEPT',
+        ),
     evidence: /-P INPUT DROP/,
   },
   // Without the routing mesh, the stack's two services don't take virtual IPs from the subnet.

@@ -27,8 +27,8 @@ export const blockedManagerPort: Cause = {
       ko: '워커는 매니저의 TCP 2377번 포트에 접속해서 하트비트를 보내고 태스크를 받아요. ufw는 이미 맺어진 연결은 끊지 않기 때문에, 켠 직후에는 아무 문제가 없어 보였어요. 그런데 Docker가 재시작된 {dbHost|은/는} 다시 접속하지 못했고, 그 노드에 고정된 데이터베이스도 실행될 곳이 없어졌어요.',
     },
     prevention: {
-      en: 'Allow 2377/tcp, 7946/tcp, 7946/udp and 4789/udp before you enable a firewall. Test it with a new connection, such as `nc -z`, because existing ones prove nothing.',
-      ko: '방화벽을 켜기 전에 2377/tcp, 7946/tcp, 7946/udp, 4789/udp를 허용하세요. 기존 연결은 그대로 유지되니, `nc -z`처럼 새 연결로 확인해야 해요.',
+      en: 'Allow 2377/tcp, 7946/tcp, 7946/udp and 4789/udp from the other nodes, and only from them, before you enable a firewall. Test it with a new connection, such as `nc -z`, because existing ones prove nothing.',
+      ko: '방화벽을 켜기 전에 2377/tcp, 7946/tcp, 7946/udp, 4789/udp를 다른 노드에만 허용하세요. 기존 연결은 그대로 유지되니, `nc -z`처럼 새 연결로 확인해야 해요.',
     },
     hints: [
       {
@@ -55,11 +55,11 @@ export const blockedManagerPort: Cause = {
     repairs: [
       {
         name: {
-          en: 'Allow port 2377 on the manager, and wait for the node to come back. The forced update is needed only if the task stays `Pending`.',
-          ko: '매니저에서 2377번 포트를 허용하고 노드가 돌아오기를 기다리세요. 강제 업데이트는 태스크가 `Pending`에 머물 때만 필요해요.',
+          en: "Open the manager's port 2377 to the nodes, and wait for the node to come back. The forced update is needed only if the task stays `Pending`.",
+          ko: '매니저의 2377번 포트를 노드 대역에만 허용하고 노드가 돌아오기를 기다리세요. 강제 업데이트는 태스크가 `Pending`에 머물 때만 필요해요.',
         },
         commands: [
-          'ufw allow 2377/tcp',
+          'ufw allow from 192.168.99.0/24 to any port 2377 proto tcp',
           "until docker node ls | grep -q '{dbHost} .*Ready'; do sleep 2; done",
           // Swarm stops retrying a pending task once its service has been deployed again.
           'docker service update -d --force {db}',

@@ -48,7 +48,7 @@ export const damagedRaftLog: Cause = {
       },
       {
         en: "{worker} can't read its Raft log. Remove it from the swarm, and let it join with a clean state.",
-        ko: '{worker|이/가} Raft 로그를 읽지 못해요. 스웜에서 제거하고 상태를 비운 뒤 다시 참여시키세요.',
+        ko: '{worker|이/가} Raft 로그를 읽지 못해요. 스웜에서 제거하고 상태를 비운 뒤 다시 참가시키세요.',
       },
     ],
     diagnosis: [

@@ -30,8 +30,8 @@ export const diskFullOfLogs: Cause = {
       ko: 'Docker는 기본적으로 컨테이너의 출력을 모두 보관하고, 그 디스크는 노드의 모든 컨테이너가 함께 써요. `indexer`가 디스크를 채우자 {worker}의 `{web}` 태스크는 실행 중인데도 세션 파일을 쓰지 못했어요. 로그도 같은 디스크에 저장되기 때문에, 그 오류는 `docker service logs`에 남지 않았어요. 로그를 비우면 몇 분 나아질 뿐이에요. 크기를 제한하지 않으면 디스크가 다시 차거든요.',
     },
     prevention: {
-      en: 'Set `max-size` and `max-file` in `/etc/docker/daemon.json` on every node, and alert on free disk space.',
-      ko: '모든 노드의 `/etc/docker/daemon.json`에 `max-size`와 `max-file`을 설정하고, 디스크 여유 공간에 알림을 걸어 두세요.',
+      en: 'Set `max-size` and `max-file` in `/etc/docker/daemon.json` on every node, and restart Docker. They only apply to new containers. Alert on free disk space too.',
+      ko: '모든 노드의 `/etc/docker/daemon.json`에 `max-size`와 `max-file`을 설정하고 Docker를 재시작하세요. 그 뒤에 만든 컨테이너부터 적용돼요. 디스크 여유 공간에도 알림을 걸어 두세요.',
     },
     hints: [
       {

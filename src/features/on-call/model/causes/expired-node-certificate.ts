@@ -34,7 +34,7 @@ export const expiredNodeCertificate: Cause = {
     },
     explanation: {
       en: 'Nodes renew their certificates through a manager, and prove who they are with the old one. The certificate of {worker} expired while its engine was stopped, so it could neither connect nor renew. Only a join token gets it a new one.',
-      ko: '노드는 기존 인증서로 신원을 증명하고 매니저에게서 새 인증서를 받아요. {worker}의 인증서는 엔진이 멈춰 있는 동안 만료돼서 접속도 갱신도 할 수 없었어요. 새 인증서를 받으려면 조인 토큰으로 다시 참여해야 해요.',
+      ko: '노드는 기존 인증서로 신원을 증명하고 매니저에게서 새 인증서를 받아요. {worker}의 인증서는 엔진이 멈춰 있는 동안 만료돼서 접속도 갱신도 할 수 없었어요. 새 인증서를 받으려면 참가 토큰으로 다시 참가해야 해요.',
     },
     prevention: {
       en: 'Keep `--cert-expiry` well above the longest time for which a node may be off.',
@@ -47,7 +47,7 @@ export const expiredNodeCertificate: Cause = {
       },
       {
         en: 'The swarm certificate of {worker} has expired. The node has to leave and join again.',
-        ko: '{worker}의 스웜 인증서가 만료됐어요. 스웜에서 나갔다가 다시 참여해야 해요.',
+        ko: '{worker}의 스웜 인증서가 만료됐어요. 스웜에서 나갔다가 다시 참가해야 해요.',
       },
     ],
     diagnosis: [
@@ -60,7 +60,7 @@ export const expiredNodeCertificate: Cause = {
     evidence: 'certificate.*(has expired|not valid after)|expired certificate',
     repairs: [
       {
-        name: { en: 'Join the node again.', ko: '노드를 다시 참여시키세요.' },
+        name: { en: 'Join the node again.', ko: '노드를 다시 참가시키세요.' },
         commands: [
           { host: '{worker}', line: 'docker swarm leave --force' },
           'docker node rm {worker}',

@@ -62,7 +62,7 @@ export const dataDiagram: typeof en.dataDiagram = {
     failing: '{service}의 태스크가 {host}에서 실패했어요. 볼륨은 각 호스트에 그대로 있어요.',
     notRunning: '{service|이/가} 실행 중이 아니에요. {name} 볼륨은 {host}에 그대로 있어요.',
     outOfReach: '{service|이/가} 실행 중이 아니에요. {name} 볼륨은 꺼져 있는 {host}에 있어요.',
-    onlyVariables: '{service}의 환경 변수는 서비스 정의에 평문으로 들어 있어요.',
+    onlyVariables: '{service}의 환경 변수는 서비스 스펙에 평문으로 들어 있어요.',
     noData: '{service|이/가} 지금 쓰는 볼륨, 시크릿, 컨피그가 없어요.',
     missing: '호스트 {n}대에 {path} 경로가 없어서 그곳의 태스크는 시작하지 못해요.',
     remote: '이 볼륨의 파일은 파일 서버에 있어서 호스트마다 따로 마운트해야 해요.',
