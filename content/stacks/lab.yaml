@@ -68,11 +68,11 @@ steps:
       - file: /root/shop.yml
         from: compose-keys/shop.yml
     checks:
-      - { service: shop_web, limit-memory: 64M, restart-condition: on-failure }
+      - { service: shop_web, limit-memory: 64M, restart-condition: any }
       - { stack: shop, redeployed: redis }
       - { service: shop_web, running: 4 }
     conditions:
-      limited: { service: shop_web, limit-memory: 64M, restart-condition: on-failure, running: 4 }
+      limited: { service: shop_web, limit-memory: 64M, restart-condition: any, running: 4 }
     solution:
       - docker stack deploy -c shop.yml shop
       - file: /root/shop.yml

@@ -101,11 +101,14 @@ drift:
 
 compose-keys:
   alternatives:
-    - - 'sed -i "/container_name/d; /mem_limit/d; /restart:/d; s/replicas: 4/replicas: 4\n      resources: {limits: {memory: 64M}}\n      restart_policy: {condition: on-failure}/" shop.yml'
+    - - 'sed -i "/container_name/d; /mem_limit/d; /restart:/d; s/replicas: 4/replicas: 4\n      resources: {limits: {memory: 64M}}\n      restart_policy: {condition: any}/" shop.yml'
+      - docker stack deploy -c shop.yml shop
+    # `any` is the default.
+    - - 'sed -i "/mem_limit/d; s/replicas: 4/replicas: 4\n      resources: {limits: {memory: 64M}}/" shop.yml'
       - docker stack deploy -c shop.yml shop
   nearMisses:
     - actions:
-        - docker service update -d --limit-memory 64M --restart-condition on-failure shop_web
+        - docker service update -d --limit-memory 64M --restart-condition any shop_web
       unmet: { stack: shop, redeployed: redis }
     - actions:
         - docker stack deploy -c shop.yml shop
@@ -114,12 +117,12 @@ compose-keys:
         en: shop_web has no memory limit yet.
         ko: shop_web에 아직 메모리 제한이 없어요.
     - actions:
-        - sed -i "/mem_limit/d" shop.yml
+        - 'sed -i "/mem_limit/d; s/replicas: 4/replicas: 4\n      resources: {limits: {memory: 64M}}\n      restart_policy: {condition: on-failure}/" shop.yml'
         - docker stack deploy -c shop.yml shop
-      unmet: { service: shop_web, restart-condition: on-failure }
+      unmet: { service: shop_web, restart-condition: any }
       message:
-        en: shop_web's restart condition is any, but it should be on-failure.
-        ko: shop_web의 재시작 조건은 지금 any예요. on-failure여야 해요.
+        en: shop_web's restart condition is on-failure, but it should be any.
+        ko: shop_web의 재시작 조건은 지금 on-failure예요. any여야 해요.
   expects:
     - at: start
       run: docker stack deploy -c shop.yml shop

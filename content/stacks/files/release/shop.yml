@@ -9,7 +9,7 @@ services:
         limits:
           memory: 64M
       restart_policy:
-        condition: on-failure
+        condition: any
       update_config:
         failure_action: rollback
   redis:

@@ -9,6 +9,6 @@ services:
         limits:
           memory: 64M
       restart_policy:
-        condition: on-failure
+        condition: any
       update_config:
         failure_action: rollback
