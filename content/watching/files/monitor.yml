@@ -8,4 +8,5 @@ services:
     image: prom/prometheus
     volumes: ["/root/prometheus:/etc/prometheus"]
     ports: ["9090:9090"]
-    deploy: {placement: {constraints: [node.role == manager]}}
+    deploy:
+      placement: {constraints: [node.hostname == swarm-manager]}
