@@ -57,6 +57,12 @@ test.each([
   expect([await succeeds('0.8.0', line), await succeeds(emulatorVersion, line)]).toEqual([true, false]);
 });
 
+test("only before 0.9.0, a web app listens on 8080 whatever its image's port", async () => {
+  const script = createLab({ images: { 'team/app': { webApp: { title: 'App' }, port: 3000 } } }).script();
+  const lab = await replayLab({ ...script, header: { ...script.header, emulator: '0.8.0' } });
+  expect(await lab.run('docker run -d -p 80:8080 team/app; sleep 1; curl -f 127.0.0.1')).toMatchObject({ exitCode: 0 });
+});
+
 test('the marks of work from 0.8.0 still stand', () => {
   expect(mayLoseMarks({ ...createLab().script().header, emulator: '0.8.0' })).toBe(false);
 });

@@ -19,6 +19,7 @@ export const olderRules = {
   /** So a change of labels or replicas never replaced a task. */
   'an update keeps the order of mounts': 9,
   'the mesh takes in every task': 9,
+  "a web app ignores its image's port": 9,
 } as const;
 
 export type OlderRule = keyof typeof olderRules;

@@ -10,7 +10,8 @@ export function webAppImage(name: string, tag: string, app: WebApp, own: OwnImag
   const [port = usualPort] = [own.port].flat();
   const server: Program = function* (self) {
     const { runWebApp } = yield* load(code);
-    return yield* runWebApp(self, app, tag, port, own.startsIn);
+    const isFixed = self.host.olderRules?.has("a web app ignores its image's port");
+    return yield* runWebApp(self, app, tag, isFixed ? usualPort : port, own.startsIn);
   };
   return image(name, {
     tags: [tag],
