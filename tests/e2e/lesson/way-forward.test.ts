@@ -22,12 +22,16 @@ test('the text moves on to the command that is left and the explanation, and the
   await expect(dock).toContainText('myweb');
   await expect(page.locator('.goal-text:visible')).toHaveCount(0);
   await expect(dock.locator('.checks .no').first()).toBeInViewport({ ratio: 1 });
+  // An unmet check says what is wrong in place of its own words.
+  await expect(dock.locator('.checks .no').first()).not.toHaveText(/myweb.*myweb/);
   await expect(button).toHaveCount(0);
 
   await manager.run('docker service create -d --name myweb --replicas 2 -p 80:80 nginx');
   await expect(button).toHaveText(`${en.next}: ${(await readLesson('service-modes')).steps[1]!.title.en}Alt+Enter`);
   await expect(page.locator('main .btn.primary:visible')).toHaveCount(1);
   await expect(dock).toContainText(en.commandLeft);
+  // The shortcut gives way to the next step's title.
+  await expect(button.locator('.step-title')).toBeInViewport({ ratio: 1 });
   await expect(page.locator('.step[data-now] > :is(.cmd, .recall)').nth(1)).toBeInViewport({ ratio: 0.99 });
   await manager.run('docker service ls');
   await expect(page.locator('[data-step="replicated"] > .afterwards > :last-child')).toBeInViewport();

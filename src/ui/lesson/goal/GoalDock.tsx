@@ -10,7 +10,7 @@ import { island, LabContext } from '../../lab/context.tsx';
 import { keepFocus } from '../../lab/accessibility/keep-focus.ts';
 import { fill, type Locale, type Messages } from '../../words/index.ts';
 import { commonWords } from '../../words/sections/common.ts';
-import { nextToMeet, statusOf } from './check-rows.ts';
+import { inBrief, nextToMeet, statusOf } from './check-rows.ts';
 import { Checks, checksOf } from './Checks.tsx';
 import { useExplanationInView } from '../steps/explanation.ts';
 import { ForwardButton } from '../steps/ForwardButton.tsx';
@@ -74,7 +74,7 @@ export function GoalDock({ locale, checks, firstGoal, language }: Props): JSX.El
       <div class={`dock-bar ${status ? '' : 'with-goal'} ${canTest ? 'with-test' : ''}`}>
         <div class="dock-text">
           <b>{status?.title ?? goal}</b>
-          {isListed && <Checks rows={rows.map((row) => (row === failing ? row : { ...row, now: undefined }))} t={t} />}
+          {isListed && <Checks rows={rows.map((row) => inBrief(row, row === failing))} t={t} />}
           <small>
             <span>{status ? status.detail : toDo && richText(toDo)}</span>
             {failing && !canTest && (!status || status.detail) && ' · '}

@@ -23,6 +23,10 @@ export const nextToMeet = (rows: readonly CheckRow[]): CheckRow | undefined =>
 export const statusOf = ({ now, words, isQuestion }: CheckRow, t: Pick<Messages, 'toDo'>): string =>
   now ?? (isQuestion ? words : `${t.toDo} ${words}`);
 
+/** A check in one statement: for the one to meet next, what is wrong takes the place of its words. */
+export const inBrief = ({ now, ...row }: CheckRow, isNext: boolean): CheckRow =>
+  isNext && now !== undefined ? { ...row, words: now } : row;
+
 /**
  * A step's checks with their results. Its questions share one row, and a state that fails several checks is told once.
  * A quiet check only gets a row while it's all that is left.

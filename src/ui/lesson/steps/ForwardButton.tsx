@@ -1,4 +1,4 @@
-import type { JSX } from 'preact';
+import type { ComponentChildren, JSX } from 'preact';
 import { Icon } from '../../controls/icons.tsx';
 import type { Messages } from '../../words/index.ts';
 import { nextLessonLink } from './next-lesson-link.ts';
@@ -12,7 +12,8 @@ interface Props {
 }
 
 /** shortcuts.ts presses the button that has these keys. */
-const shortcut = { 'aria-keyshortcuts': 'Alt+Enter' };
+const keys = 'Alt+Enter';
+const shortcut = { 'aria-keyshortcuts': keys, title: keys };
 
 /** The one button that leads on from a solved step. */
 export function ForwardButton({ way, t, showText }: Props): JSX.Element | null {
@@ -25,8 +26,7 @@ export function ForwardButton({ way, t, showText }: Props): JSX.Element | null {
         href={link.href}
         onClick={(event) => event.detail > 1 && event.preventDefault()}
       >
-        {link.label}
-        <kbd aria-hidden="true">Alt+Enter</kbd>
+        <Label>{link.label}</Label>
         <Icon name="next" size={14} />
       </a>
     ) : null;
@@ -40,16 +40,19 @@ export function ForwardButton({ way, t, showText }: Props): JSX.Element | null {
   };
   return (
     <button type="button" class="btn primary forward" {...shortcut} aria-disabled={isClosed} onClick={press}>
-      {way.to === 'step' ? (
-        <span class="clip">
-          {t.next}
-          <span class="step-title">: {way.title.replaceAll('`', '')}</span>
-        </span>
-      ) : (
-        t.forward[way.to]
-      )}
-      <kbd aria-hidden="true">Alt+Enter</kbd>
+      <Label>
+        {way.to === 'step' ? t.next : t.forward[way.to]}
+        {way.to === 'step' && <span class="step-title">: {way.title.replaceAll('`', '')}</span>}
+      </Label>
       <Icon name="next" size={14} />
     </button>
   );
 }
+
+/** The button's words, and its shortcut if they leave room for it. */
+const Label = ({ children }: { children: ComponentChildren }): JSX.Element => (
+  <span class="forward-label">
+    <span class="clip">{children}</span>
+    <kbd aria-hidden="true">{keys}</kbd>
+  </span>
+);
