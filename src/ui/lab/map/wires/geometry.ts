@@ -13,6 +13,8 @@ export interface Box {
 /** Where the browser has put everything. */
 export interface Measures {
   readonly anchors: ReadonlyMap<string, Box>;
+  /** The tasks and containers, which a link goes around. */
+  readonly workloads: readonly Box[];
   /** The hosts' names, in order. */
   readonly hosts: readonly string[];
   /** Whether the hosts, or the columns that take their place, are below each other. */

@@ -24,5 +24,6 @@ export function measure(map: HTMLElement): Measures {
   const [first, second] = [...map.querySelectorAll('.host, .columns > *')].map(boxOf);
   const isStacked = first !== undefined && second !== undefined && second.top >= first.bottom;
   const frame = first && boxOf(map.querySelector('.hosts, .columns')!);
-  return { anchors, hosts, isStacked, lane: frame ? (isStacked ? first.left - frame.left : first.top - frame.top) : 0 };
+  const lane = frame ? (isStacked ? first.left - frame.left : first.top - frame.top) : 0;
+  return { anchors, workloads: [...map.querySelectorAll('.cell')].map(boxOf), hosts, isStacked, lane };
 }
