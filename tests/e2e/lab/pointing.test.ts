@@ -85,6 +85,10 @@ test('an old row keeps its task through a reload, and selecting still works', { 
   const rows = rowsWith(page, /^myweb\.1/);
   await expect(rows.last()).toHaveAttribute('data-pointed');
   await expect(rows.first()).not.toHaveAttribute('data-pointed');
+  // It's outlined like the task, and has neither the tint nor the bar of a row that a step marks.
+  await expect(rows.last()).toHaveCSS('outline-style', 'solid');
+  await expect(rows.last()).toHaveCSS('background-color', 'rgba(0, 0, 0, 0)');
+  await expect(rows.last()).toHaveCSS('border-left-width', '0px');
   await page.mouse.dblclick(...(await startOf(rows.first())));
   await expect(manager.screen.locator('.xterm-selection > div').first()).toBeVisible();
   await task(page, 'myweb.1').click();
