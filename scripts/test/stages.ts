@@ -55,6 +55,7 @@ export const tiers: Readonly<Record<Tier, readonly Stage[]>> = {
     { name: 'unit-slow', command: `${vitest} --tagsFilter="slow && !full"` },
     { name: 'package', command: 'vitest run --project=package --tagsFilter="!full"', needsBuild: true },
     { name: 'browsers', command: 'node tests/browsers/run.ts', needsBuild: true },
+    { name: 'tour', command: 'node tests/tour/run.ts --language en service-modes', needsBuild: true },
     { name: 'astro', command: 'npm run -s check:astro && npm run -s lint:astro', needsBuild: true },
     { name: 'size', command: 'node scripts/size/main.ts', needsBuild: true },
     { name: 'course-recordings', command: 'node tests/conformance/course/run.ts' },

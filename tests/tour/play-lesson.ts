@@ -8,22 +8,32 @@ import type { Action, Lesson, Step, Wait } from '../../src/lessons/model/schema.
 import { condition } from '../../src/lessons/run/tracker.ts';
 import { effectOf } from '../../src/shell/command-effect.ts';
 import { labTime } from '../e2e/fixtures.ts';
-import { setSpeed } from '../e2e/lab-menus.ts';
 import type { Visit } from './visit.ts';
 
 /* Plays a lesson in its page, and photographs each step on arrival, while it happens and afterwards. */
 
-const often = { intervals: [100], ...labTime };
+const often = { intervals: [50], ...labTime };
 
 const viewOf = (page: Page) => page.evaluate(() => document.labPage!.lab.run!.view!);
 
+/** Moves the lab's clock ahead, so that nothing depends on whether it's running. */
 async function letPass(page: Page, seconds: number): Promise<void> {
-  const now = () => page.evaluate(() => document.labPage!.lab.run!.now);
-  await expect.poll(now, often).toBeGreaterThan((await now()) + seconds * second);
+  const now = (): Promise<number> => page.evaluate(() => document.labPage!.lab.run!.now);
+  const until = (await now()) + seconds * second;
+  await page.evaluate((time) => document.labPage!.lab.advanceTo(time), until);
+  await expect.poll(now, often).toBeGreaterThanOrEqual(until);
 }
 
-/** Milliseconds to wait for a goal before the lab is sped up further. */
-const patience = 8000;
+/** Lets time pass until something holds: second by second at first, and then faster, as some goals take many minutes. */
+async function passUntil(page: Page, holds: () => Promise<boolean>): Promise<void> {
+  let looks = 0;
+  const look = async (): Promise<boolean> => {
+    if (await holds()) return true;
+    await letPass(page, ++looks > 80 ? 10 : 1);
+    return false;
+  };
+  await expect.poll(look, often).toBe(true);
+}
 
 /** Whether only a step's questions are left. */
 async function areChecksMet(page: Page, { checks }: Step): Promise<boolean> {
@@ -39,7 +49,7 @@ async function start(page: Page, lesson: Lesson, step: Step, action: Action): Pr
     const holds = condition(action.until);
     // What it waits for may have come and gone between two looks.
     const isOver = async (): Promise<boolean> => holds(await viewOf(page)) || (await areChecksMet(page, step));
-    return () => expect.poll(isOver, often).toBe(true);
+    return () => passUntil(page, isOver);
   }
   const input = asInput(lesson, action, await viewOf(page), 'tour');
   if (input.type !== 'exec') {
@@ -51,7 +61,7 @@ async function start(page: Page, lesson: Lesson, step: Step, action: Action): Pr
   await letPass(page, 0.3);
   const isIdle = async (): Promise<boolean> =>
     Object.values((await viewOf(page)).terminals).every((each) => each.host !== host || each.idle);
-  return () => expect.poll(isIdle, often).toBe(true);
+  return () => passUntil(page, isIdle);
 }
 
 /** The action that the step is about: its first wait, or else the last one that changes something, or the last of all. */
@@ -76,24 +86,16 @@ async function playStep(visit: Visit, lesson: Lesson, step: Step): Promise<void>
     await prediction.locator('label').first().dispatchEvent('click');
   for (const action of step.solution) {
     const isClimax = action === climaxOf(lesson, step);
-    await setSpeed(page, isClimax && !isWait(action) ? 1 : 10);
     const finish = await start(page, lesson, step, action);
     if (isClimax) {
       await (isWait(action) ? finish() : letPass(page, 0.7));
       await visit.shootStep(`${lesson.id}-${step.id}`, '2-during');
-      await setSpeed(page, 10);
     }
     if (!isClimax || !isWait(action)) await finish();
   }
 
   const questions = step.checks.flatMap(({ question }) => question ?? []);
-  const since = Date.now();
-  const isDone = async (): Promise<boolean> => {
-    // Some goals take many minutes of the lab's time.
-    if (Date.now() - since > patience) await setSpeed(page, 100);
-    return areChecksMet(page, step);
-  };
-  await expect.poll(isDone, often).toBe(true);
+  await passUntil(page, () => areChecksMet(page, step));
   for (const question of questions) {
     const right = question.options[rightAnswer(question, await viewOf(page))]![language].replaceAll('`', '');
     const name = question.question[language].replaceAll('`', '');
@@ -101,7 +103,6 @@ async function playStep(visit: Visit, lesson: Lesson, step: Step): Promise<void>
     const options = page.getByRole('radiogroup', { name, includeHidden: true });
     await options.getByText(right, { exact: true }).dispatchEvent('click');
   }
-  await setSpeed(page, 1);
   await letPass(page, 1.5);
   await expect(page.locator('.diagram-caption .sentence .pin')).toHaveCount(0);
   await visit.shootStep(`${lesson.id}-${step.id}`, '3-afterwards');
