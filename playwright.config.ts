@@ -12,6 +12,7 @@ export default defineConfig({
   // A busy machine must not reach these. A test that waits for the lab's clock passes `labTime` of fixtures.ts instead.
   timeout: 300_000,
   expect: { timeout: 20_000 },
+  snapshotPathTemplate: '{testDir}/{testFileDir}/expected/{arg}{ext}',
   retries: 0,
   workers: 3,
   fullyParallel: true,

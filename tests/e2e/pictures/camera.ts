@@ -1,0 +1,59 @@
+import { fileURLToPath } from 'node:url';
+import { expect, type LaunchOptions, type Page, type PlaywrightTestOptions } from '@playwright/test';
+import sharp from 'sharp';
+import { now } from '../classroom/staged-class.ts';
+import type { View } from './views.ts';
+
+/** Makes a browser draw text in the same way on every machine. */
+export const withOwnFonts = (options: LaunchOptions): LaunchOptions => ({
+  ...options,
+  args: [...(options.args ?? []), '--font-render-hinting=none', '--disable-lcd-text'],
+  env: { ...process.env, FONTCONFIG_FILE: fileURLToPath(new URL('fonts.conf', import.meta.url)) },
+});
+
+export const optionsFor = ({ isPhone, isDark }: View): Partial<PlaywrightTestOptions> => ({
+  viewport: isPhone ? { width: 360, height: 740 } : { width: 1280, height: 720 },
+  hasTouch: isPhone ?? false,
+  colorScheme: isDark ? 'dark' : 'light',
+  timezoneId: 'UTC',
+  contextOptions: { reducedMotion: 'reduce' },
+});
+
+/** Opens a view with the date and the lab's clock stopped, and waits until it's complete. */
+export async function openView(page: Page, { path, shows, stage, act }: View): Promise<void> {
+  await page.clock.setFixedTime(now);
+  // A lab's clock stands still in a hidden tab, from its first moment and in embeds too.
+  await page.addInitScript(() => Object.defineProperty(document, 'hidden', { value: true }));
+  await stage?.(page);
+  await page.goto(path);
+  await act?.(page);
+  await expect(page.locator(shows).first()).toBeAttached();
+  await expect(page.locator('html')).not.toContainClass('starting');
+  await page.mouse.move(0, 0);
+}
+
+async function screenshot(page: Page, { part }: View): Promise<Buffer> {
+  await page.evaluate(async () => {
+    // A new terminal needs a moment for its prompt. The next whole second is the same however often this runs.
+    const lab = document.labPage?.lab;
+    const view = lab?.run?.view;
+    if (view && Object.keys(view.terminals).length > 0) lab.advanceTo(Math.ceil(view.clock.now / 1e6) * 1e6);
+    await document.fonts.ready;
+  });
+  const style = '.xterm-cursor { visibility: hidden }';
+  return (part ? page.locator(part) : page).screenshot({ animations: 'disabled', style });
+}
+
+/**
+ * A picture of a view that has stopped changing. It has half the size, which averages out how a browser smooths edges,
+ * and few colors, which keeps its file small.
+ */
+export async function pictureOf(page: Page, view: View): Promise<Buffer> {
+  let [before, latest]: [Buffer | undefined, Buffer] = [undefined, await screenshot(page, view)];
+  while (!before?.equals(latest)) [before, latest] = [latest, await screenshot(page, view)];
+  const { width } = await sharp(latest).metadata();
+  return sharp(latest)
+    .resize(Math.round(width / 2))
+    .png({ palette: true, colors: 128, dither: 0, effort: 1 })
+    .toBuffer();
+}
