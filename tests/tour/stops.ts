@@ -67,7 +67,7 @@ export const stops: Readonly<Record<string, Stop>> = {
     );
     await page.locator('.host .cell:not(.past)').last().click();
     await visit.shoot('why-buttons', [commonWords[language].lab]);
-    await page.locator('.cells .ask-why').first().click();
+    await page.locator('.diagram-caption .ask-why').first().click();
     await expect(page.locator('.why-chain')).toBeVisible();
     await visit.shoot('why');
     await page.locator('button.why-time').last().click();
@@ -185,7 +185,7 @@ export const stops: Readonly<Record<string, Stop>> = {
     await embedded!.expectRow(/^ID +NAME/);
     await visit.shoot('embed');
     await embedded!.type('curl 192.168.99.102:81');
-    await embedded!.frame.locator('.command-why button').click();
+    await embedded!.frame.locator('.diagram-caption .ask-why').click();
     await expect(embedded!.frame.locator('.why-chain')).toBeVisible();
     await visit.shoot('embed-why');
   },
