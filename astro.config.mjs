@@ -3,8 +3,10 @@ import mdx from '@astrojs/mdx';
 import preact from '@astrojs/preact';
 import { defineConfig, passthroughImageService } from 'astro/config';
 import { emulated } from './scripts/generate/emulated.ts';
+import { styleTypes } from './scripts/generate/style-types.ts';
 import { licenses } from './scripts/build/licenses.ts';
 import { pageChunks } from './scripts/build/page-chunks.ts';
+import { styleChunks } from './scripts/build/style-chunks.ts';
 import { isLoadedLater, workerChunks } from './scripts/build/worker-chunks.ts';
 import { afterPrompt } from './src/site/build/after-prompt.ts';
 import { embeddedLabs } from './src/embed/build/integration.ts';
@@ -12,6 +14,7 @@ import { publish } from './src/publish/astro/integration.ts';
 import { monacoStyles } from './src/site/build/monaco-styles.ts';
 import { requestRuntime } from './src/site/build/request-runtime.ts';
 import { retryImports } from './src/site/build/retry-imports.ts';
+import { cssModules } from './src/ui/styles/build/plugin.ts';
 import { commonWordsFromPage, translatableWords } from './src/ui/words/plugin.ts';
 
 export default defineConfig({
@@ -24,6 +27,8 @@ export default defineConfig({
   prefetch: { prefetchAll: true },
   // Commands have a component of their own, without syntax colours.
   markdown: { syntaxHighlight: false },
+  // Hundreds of pages would each carry a copy.
+  build: { inlineStylesheets: 'never' },
   adapter: publish({ licenses }),
   integrations: [
     // The bundler compiles JSX itself, and far faster than Babel.
@@ -33,14 +38,25 @@ export default defineConfig({
     embeddedLabs(),
   ],
   vite: {
-    plugins: [monacoStyles(), retryImports(), commonWordsFromPage(), translatableWords(), await emulated()],
+    plugins: [
+      cssModules(),
+      styleTypes(),
+      monacoStyles(),
+      retryImports(),
+      commonWordsFromPage(),
+      translatableWords(),
+      await emulated(),
+    ],
     worker: {
       format: 'es',
       plugins: () => [requestRuntime(), retryImports(isLoadedLater)],
       // Many lazily loaded parts share a file with their importers, on purpose.
       rolldownOptions: { checks: { ineffectiveDynamicImport: false }, output: { codeSplitting: workerChunks() } },
     },
-    environments: { client: { build: { rolldownOptions: { output: { codeSplitting: pageChunks() } } } } },
+    environments: {
+      client: { build: { rolldownOptions: { output: { codeSplitting: pageChunks() } } } },
+      ssr: { build: { rolldownOptions: { output: { codeSplitting: styleChunks } } } },
+    },
     build: {
       rolldownOptions: {
         // Astro marks MDX pages with a directive that it reads itself, before the bundler drops it.

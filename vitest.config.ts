@@ -2,6 +2,7 @@ import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { testFilesWith } from './scripts/test/files.ts';
 import { lessonIds } from './scripts/test/subjects.ts';
+import { cssModules } from './src/ui/styles/build/plugin.ts';
 
 /** Folders of `src` without JSX or style sheets. Node imports and runs them faster without Vite's transform. */
 const plain =
@@ -33,6 +34,7 @@ class LongestFirst extends BaseSequencer {
 
 export default defineConfig({
   plugins: [
+    cssModules(),
     {
       // Under `development`, the Markdown parser checks itself after each character. An option would only add to
       // Vitest's own conditions.
@@ -52,6 +54,7 @@ export default defineConfig({
     // Labs allocate many short-lived objects: with more room for them, garbage is collected less often.
     execArgv: ['--min-semi-space-size=128', '--max-semi-space-size=128'],
     server: { deps: { external: nativeImports } },
+    css: { include: /\.module\.css$/, modules: { classNameStrategy: 'scoped' } },
     setupFiles: ['tests/support/property-seed.ts'],
     tags: [
       { name: 'slow', description: 'Left out of npm test, and run by .ci/run.' },

@@ -19,13 +19,15 @@ const rest = 10_000;
 const timed = (page: Page, action: 'why' | 'undo'): Promise<number> =>
   page.evaluate(async (kind) => {
     const isDone = (): boolean => {
-      const screen = document.querySelector('.screen:not([hidden]) .xterm-rows')?.textContent ?? '';
+      const screen = document.querySelector('.terminal_screen:not([hidden]) .xterm-rows')?.textContent ?? '';
       return kind === 'why'
         ? !!document.querySelector('#why-answer')
         : screen.includes('~#') && !screen.includes('undo-me');
     };
     const began = performance.now();
-    document.querySelector<HTMLElement>(kind === 'why' ? '.diagram-caption .ask-why' : '.time .undo')!.click();
+    document
+      .querySelector<HTMLElement>(kind === 'why' ? '.diagram_diagram-caption .why_ask-why' : '.time_time .time_undo')!
+      .click();
     do await new Promise(requestAnimationFrame);
     while (!isDone());
     await new Promise((resolve) => setTimeout(resolve));

@@ -26,8 +26,9 @@ export async function comeBack(browser: Browser, server: DistServer, runs: numbe
   await page.addInitScript(() => {
     let picture: number | undefined;
     const look = (): void => {
-      const hasRows = document.querySelector('.last-rows') !== null;
-      if (hasRows && document.querySelector('.map')?.textContent.includes('left-here')) picture ??= performance.now();
+      const hasRows = document.querySelector('.terminal_last-rows') !== null;
+      if (hasRows && document.querySelector('.machines_map')?.textContent.includes('left-here'))
+        picture ??= performance.now();
       if (picture !== undefined && !hasRows) globalThis.returnTimes = { picture, replayed: performance.now() };
       else requestAnimationFrame(look);
     };

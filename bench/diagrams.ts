@@ -48,7 +48,7 @@ async function measureFrames(page: Page, origin: string): Promise<void> {
   };
 
   await page.goto(`${origin}/en/playground/`);
-  await page.locator('.diagram[data-diagram]').waitFor();
+  await page.locator('.diagram_diagram[data-diagram]').waitFor();
   const idle = await measure();
   console.log(`idle: a frame takes ${idle.frame.toFixed(1)} ms, and the main thread is busy ${idle.busy} ms a second`);
   await page.evaluate(
@@ -64,7 +64,7 @@ async function measureFrames(page: Page, origin: string): Promise<void> {
       `${name}: frame time ratio ${ratio.toFixed(2)}, target ${target}${ratio > target ? ', MISSED' : ''}; busy ${busy} ms a second`,
     );
   }
-  await page.locator('.diagram').evaluate((element: HTMLElement) => (element.style.display = 'none'));
+  await page.locator('.diagram_diagram').evaluate((element: HTMLElement) => (element.style.display = 'none'));
   const { busy, reads } = await measure();
   console.log(`hidden: ${reads} details sent, target 0; busy ${busy} ms a second`);
 }

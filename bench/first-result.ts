@@ -25,11 +25,11 @@ async function firstResult({ origin }: Site, project: string): Promise<number> {
   page.setDefaultTimeout(120_000);
   await page.goto(`${origin}/en/${project}/`);
   await page.locator('html[data-prompt]').waitFor();
-  const button = page.locator('.dock').getByRole('button', { name: 'Run the test', disabled: false });
+  const button = page.locator('.dock_dock').getByRole('button', { name: 'Run the test', disabled: false });
   const time = await button.evaluate(async (element: HTMLElement) => {
     const began = performance.now();
     element.click();
-    while (!document.querySelector('.drills :is(.link, [data-state="failed"])'))
+    while (!document.querySelector('.project_drills :is(.project_link, [data-state="failed"])'))
       await new Promise(requestAnimationFrame);
     return performance.now() - began;
   });

@@ -36,16 +36,16 @@ try {
     await route.fulfill({ response, body: withHosts(await response.text()) });
   });
   await page.goto(`${server.origin}/en/`);
-  await page.locator('.opens-terminal').click();
+  await page.locator('.home-lab_opens-terminal').click();
   const run = async (command: string): Promise<void> => {
-    await page.locator('.screen').first().click();
+    await page.locator('.terminal_screen').first().click();
     await page.keyboard.type(`${command}\n`);
   };
   const settled = (): Promise<unknown> =>
     page.waitForFunction(
       (count) => {
         const [web] = Object.values(document.labPage!.drawn.view?.swarm?.services ?? {});
-        return web?.running === count && !document.querySelector('.slots');
+        return web?.running === count && !document.querySelector('.map_slots');
       },
       tasks,
       { timeout: 300_000, polling: 500 },
@@ -57,7 +57,7 @@ try {
   for (let round = 0; round < rounds; round++) {
     const rest = await frameTime(page, period);
     await run(`docker service update --detach --image nginx:1.${round % 2 ? 25 : 27} --update-parallelism 20 web`);
-    await page.locator('.slots').waitFor();
+    await page.locator('.map_slots').waitFor();
     const busy = await frameTime(page, period);
     console.log(`a frame takes ${rest.toFixed(1)} ms at rest, ${busy.toFixed(1)} ms during an update`);
     ratios.push(busy / rest);

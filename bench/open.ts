@@ -41,7 +41,11 @@ const pages: Readonly<Record<string, (round: number) => string>> = {
 };
 
 /** What else is timed, by the element that shows it. */
-const sights = { diagram: '.diagram[data-diagram]', typing: '.screen .xterm', alert: '.incident-report' } as const;
+const sights = {
+  diagram: '.diagram_diagram[data-diagram]',
+  typing: '.terminal_screen .xterm',
+  alert: '.incident_incident-report',
+} as const;
 type Sight = keyof typeof sights;
 
 declare global {

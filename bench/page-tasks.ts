@@ -20,7 +20,8 @@ const isLive = (page: Page) => page.waitForFunction(() => document.labPage?.lab.
 
 const shows = (page: Page, text: string, isShown = true) =>
   page.waitForFunction(
-    ([wanted, is]) => document.querySelector('.screen:not([hidden]) .xterm-rows')?.textContent.includes(wanted) === is,
+    ([wanted, is]) =>
+      document.querySelector('.terminal_screen:not([hidden]) .xterm-rows')?.textContent.includes(wanted) === is,
     [text, isShown] as const,
     polling,
   );
@@ -63,13 +64,13 @@ const session: Task = async (page, scale, timed) => {
   await page.evaluate(() => document.labPage!.lab.time.setSpeed(1));
   await timed('the next command', () => enter(page, 'docker service ls\r'.split(''), 'next'));
   await timed('Undo', async () => {
-    await page.locator('.time .undo').click();
+    await page.locator('.time_time .time_undo').click();
     await shows(page, 'end-next', false);
     await isLive(page);
   });
   await timed('a reload', () => reload(page));
   await timed('Why?', async () => {
-    await page.locator('.ask-why').first().click();
+    await page.locator('.why_ask-why').first().click();
     await page.locator('#why-answer').waitFor();
   });
   await page.keyboard.press('Escape');
@@ -124,8 +125,8 @@ const rehearsal: Task = async (page, scale, timed) => {
   await page.goto('/en/rehearse/');
   const file = { name: 'stack.yml', mimeType: 'text/yaml', buffer: Buffer.from(stackWith(5 * scale)) };
   await timed('the findings for 5 services', async () => {
-    await page.locator('.start [type=file]:not([webkitdirectory])').setInputFiles(file);
-    await page.locator('.finding').first().waitFor();
+    await page.locator('.conversion_start [type=file]:not([webkitdirectory])').setInputFiles(file);
+    await page.locator('.rehearsal-report_finding').first().waitFor();
   });
 };
 
@@ -143,13 +144,13 @@ const workshop: Task = async (page, scale, timed) => {
     await page.getByRole('textbox', { name }).press('ControlOrMeta+a');
     await page.keyboard.insertText(content);
   };
-  const preview = page.frameLocator('.stage iframe:not(.loading)');
+  const preview = page.frameLocator('.workshop_stage iframe:not(.workshop_loading)');
   await page.goto('/en/workshop/');
   await page.getByText(words.noMistakes).waitFor();
   await write('lab.yaml', `steps:\n${checks.join('')}`);
   await timed('previewing 4 steps', async () => {
     await write('en.mdx', `---\ntitle: Grow\ndescription: More tasks.\n---\n\nIt grows.\n\n${lesson.join('\n')}`);
-    await preview.locator('.dock').getByText('Run 1.').waitFor();
+    await preview.locator('.dock_dock').getByText('Run 1.').waitFor();
   });
   await timed('checking them', async () => {
     await button(page, words.prove).click();

@@ -33,7 +33,7 @@ try {
       const start = performance.now();
       act(round);
       await loaded;
-      await page.locator('.step[data-now] h2').waitFor();
+      await page.locator('.lesson-text_step[data-now] h2').waitFor();
       times.push(performance.now() - start);
     }
     return times.sort((a, b) => a - b)[rounds >> 1]!;

@@ -24,7 +24,7 @@ const { values } = parseArgs({
 const target = 3;
 /** As shares of the slider. They go forward and backward in turn, by different distances. */
 const stops = [0.9, 0.1, 0.6, 0.3, 0.8, 0.7, 1, 0, 0.5, 0.2, 0.95, 0.85, 0.9, 0.4, 0.45, 0.05];
-const picture = 'dialog .diagram[data-diagram] .drill-strip';
+const picture = 'dialog .diagram_diagram[data-diagram] .visitors_drill-strip';
 
 const { executablePath, args } = await findBrowser();
 const browser = await chromium.launch({ executablePath, args: [...args] });
@@ -37,8 +37,8 @@ async function tested({ origin }: Site): Promise<Page> {
   page.setDefaultTimeout(120_000);
   await page.goto(`${origin}/en/${values.project}/`);
   await page.locator('html[data-prompt]').waitFor();
-  await page.locator('.dock').getByRole('button', { name: 'Run the test' }).click();
-  await page.locator('.drills .link').first().waitFor();
+  await page.locator('.dock_dock').getByRole('button', { name: 'Run the test' }).click();
+  await page.locator('.project_drills .project_link').first().waitFor();
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   return page;
 }
@@ -47,7 +47,7 @@ async function tested({ origin }: Site): Promise<Page> {
 const watch = (page: Page): Promise<number> =>
   page.evaluate(async (selector) => {
     const began = performance.now();
-    document.querySelector<HTMLElement>('.drills .link')!.click();
+    document.querySelector<HTMLElement>('.project_drills .project_link')!.click();
     while (!document.querySelector(selector)) await new Promise(requestAnimationFrame);
     return performance.now() - began;
   }, picture);
@@ -87,8 +87,8 @@ async function measureSeeks(page: Page): Promise<void> {
   console.log(`an idle frame takes ${idle.toFixed(1)} ms; seeks in idle frames, target ${target}:`);
   for (const name of ['Replicas', 'History', 'Routes', 'Placement']) {
     await replay.locator('[data-control="layers"] button').first().click();
-    await replay.locator('.diagram-choice', { has: page.getByText(name, { exact: true }) }).click();
-    await replay.locator(`.diagram[data-diagram="${name.toLowerCase()}"]`).waitFor();
+    await replay.locator('.diagram_diagram-choice', { has: page.getByText(name, { exact: true }) }).click();
+    await replay.locator(`.diagram_diagram[data-diagram="${name.toLowerCase()}"]`).waitFor();
     const before = await busy();
     const frames = (await seek(page)).map((time) => time / idle);
     const each = ((await busy()) - before) / stops.length;

@@ -50,8 +50,8 @@ async function open({ code, key, size }: (typeof rooms)[number], tab: string, ta
 
 try {
   for (const [name, tab, table] of [
-    ['board', '', '.learner-table'],
-    ['gradebook', '/marks', '.gradebook'],
+    ['board', '', '.learner-table_learner-table'],
+    ['gradebook', '/marks', '.marks_gradebook'],
   ] as const) {
     const times = rooms.map((): number[] => []);
     for (let round = 0; round <= rounds; round++)

@@ -30,7 +30,7 @@ async function measure(browser: Browser, origin: string, diagram: DiagramName): 
     },
     [diagram, command] as const,
   );
-  await page.locator(`.diagram[data-diagram='${diagram}']`).waitFor();
+  await page.locator(`.diagram_diagram[data-diagram='${diagram}']`).waitFor();
   await page.waitForTimeout(2000);
   const devtools = await page.context().newCDPSession(page);
   await devtools.send('Performance.enable');

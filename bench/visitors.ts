@@ -34,7 +34,7 @@ try {
     page.evaluate((to) => document.labPage!.lab.send({ type: 'visitors', ...(to && { port: to }) }), port);
 
   await page.goto(`${server.origin}/en/`);
-  await page.locator('.dots i').first().waitFor();
+  await page.locator('.visitors_dots i').first().waitFor();
   const ratios: number[] = [];
   for (let round = 0; round < rounds; round++) {
     await send();

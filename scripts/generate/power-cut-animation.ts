@@ -17,10 +17,10 @@ const browser = await chromium.launch({ executablePath, args: [...args] });
 try {
   const page = await browser.newPage({ viewport: { width: 960, height: 720 }, serviceWorkers: 'block' });
   await page.goto(`${site.origin}/en/`);
-  await page.locator('.dots i').first().waitFor();
+  await page.locator('.visitors_dots i').first().waitFor();
   // The lab is paused and advanced frame by frame, so the film is smooth however slow this machine is.
   await page.evaluate(() => document.labPage!.lab.time.setPaused(true));
-  await page.addStyleTag({ content: '.caption .quiet { display: none }' });
+  await page.addStyleTag({ content: '.home-lab_caption .quiet { display: none }' });
   const frames: Buffer[] = [];
   const film = async (): Promise<void> => {
     await page.evaluate(
@@ -34,7 +34,7 @@ try {
       },
       frameTime * speed * 1000,
     );
-    frames.push(await page.locator('.lab').screenshot());
+    frames.push(await page.locator('.work_lab').screenshot());
   };
   const filmFor = async (seconds: number): Promise<void> => {
     for (let time = 0; time < seconds * 1000; time += frameTime * speed) await film();

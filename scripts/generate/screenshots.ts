@@ -24,7 +24,7 @@ type Scene = (page: Page, later: (cleanUp: () => void) => void) => Promise<Page 
 
 /** Types a command into the visible terminal, and waits until it has finished. */
 async function run(within: Locator, command?: string): Promise<void> {
-  const screen = within.locator('.screen:visible');
+  const screen = within.locator('.terminal_screen:visible');
   const lastRow = screen.locator('.xterm-rows > div', { hasText: /\S/ }).last();
   await expect(lastRow).toHaveText(/#\s*$/);
   if (command === undefined) return;
@@ -81,9 +81,12 @@ const scenes: Record<string, Scene> = {
     later(stop);
     await page.setViewportSize({ width: 1440, height: 900 });
     await page.goto(`http://127.0.0.1:${port}/en/board/#${rehearsal!.code}.${rehearsal!.key}`);
-    await expect(page.locator('.learner-table td.solved').nth(30)).toBeVisible();
-    await page.locator('.learner-table .asking th button').first().click({ timeout: 300_000 });
-    await expect(page.locator('.learner-panel .xterm-rows')).toContainText('root@');
+    await expect(page.locator('.learner-table_learner-table td.results-table_solved').nth(30)).toBeVisible();
+    await page
+      .locator('.learner-table_learner-table .learner-table_asking th button')
+      .first()
+      .click({ timeout: 300_000 });
+    await expect(page.locator('.learner-panel_learner-panel .xterm-rows')).toContainText('root@');
     return page;
   },
   async 'course-preview'(page, later) {

@@ -1,7 +1,7 @@
 import type { HTMLElement } from 'node-html-parser';
 
 /** The parts of a page's body that have words in them. */
-const parts = '.skip, .app';
+const parts = '.skip-links_skip, .app_app';
 
 /**
  * Servers have one page for all missing addresses, so it carries a version of itself for each language. The script in

@@ -17,7 +17,7 @@ const notStored =
 const toolsWorker = /^embed\/v1\/(?:tools|emulator)\.js$/;
 const experimentFile = /^embed\/v1\/(?:experiments\/|[^/]+\/[^/]+\/[^/]+\/index\.html$)/;
 const usedByExperiments =
-  /^embed\/v1\/(?:diagrams\/|(?:figure|lab|diagrams|why|editor)\.js$|(?:figure|lesson|fonts)\.css$)/;
+  /^embed\/v1\/(?:diagrams\/|(?:figure|lab|diagrams|why|editor)\.js$|(?:figure|lab|lesson|fonts)\.css$)/;
 
 function storedOf(files: readonly string[]): string[] {
   const hasExperiments = files.some((file) => experimentFile.test(file));

@@ -38,12 +38,6 @@ export function addPreloads(page: HTMLElement, scripts: ScriptGraph): void {
   }
 }
 
-/** Astro links the styles of all that a page's scripts can reach, even through `import()`, and they would hold up the page. */
-export function removeLazyStyles(page: HTMLElement, { lazyStyles }: ScriptGraph): void {
-  for (const link of page.getElementsByTagName('link'))
-    if (lazyStyles.includes(link.getAttribute('href')?.slice(1) ?? '')) link.remove();
-}
-
 const linksTo = (paths: readonly string[]): string =>
   paths.map((path) => `<link rel="modulepreload" href="/${path}">`).join('');
 

@@ -9,7 +9,9 @@ const blocks = new Set(
 );
 /** Headings, controls, questions with wrong explanations, and text that is the same in every step. */
 const unsearched =
-  '[popover], nav, h1, button, form, footer, figcaption, .eyebrow, .steps, .kind, .goal header, .recap > h2, .explain > .box, .experiment-start, :is(.experiment-card, .experiment-figure) .still, .recall :is(.show, .does code)';
+  '[popover], nav, h1, button, form, footer, figcaption, .prose_eyebrow, .step-bars_steps, .prose_kind, .goal_goal header, .lesson-text_recap > h2, .explain_explain > .box_box, .card_experiment-start, :is(.card_experiment-card, .card_experiment-figure) .card_still, .recall_recall :is(.recall_show, .recall_does code)';
+
+const overviews = ['lesson-text_introduction', 'lesson-text_recap'];
 
 /**
  * The search entries of a page: one for each step of a lesson, section of the manual, term of the glossary or task
@@ -36,19 +38,19 @@ export function entriesOf(page: string, html: string): SearchEntry[] {
       title.remove();
       return { url: `${url}#${place.id}`, of, title: textOf(title), text: textOf(place) };
     });
-  const steps = within('.step', 'h2');
+  const steps = within('.lesson-text_step', 'h2');
   if (steps.length > 0) {
     const text = overviewOf(head, main);
     return text === '' ? steps : [...steps, { url, of: '', title: textOf(heading!), text, aside: true }];
   }
   const words = main.getAttribute('data-keywords');
   if (words) return [{ url, of, title: '', text: textOf(main), words }];
-  const topics = main.querySelectorAll('.topic').map((topic) => {
+  const topics = main.querySelectorAll('.manual_topic').map((topic) => {
     const heading = topic.querySelector('h2, h3')?.remove();
     const place = heading ? { url: `${url}#${heading.id}`, title: textOf(heading) } : { url, title: '' };
     return { ...place, of, text: textOf(topic) };
   });
-  const parts = [...topics, ...within('.glossary [id]', 'dt, th')];
+  const parts = [...topics, ...within('.page_glossary [id]', 'dt, th')];
   const others = parts.length > 0 ? parts : [{ url, of, title: '', text: textOf(main) }];
   return others.map((place) => ({ ...place, aside: true }));
 }
@@ -56,7 +58,7 @@ export function entriesOf(page: string, html: string): SearchEntry[] {
 /** A lesson's description, introduction and recap. */
 function overviewOf(head: string, main: HTMLElement): string {
   const description = parse(head).querySelector('meta[name="description"]')?.getAttribute('content');
-  const parts = main.getElementsByTagName('div').filter(({ classNames }) => /^(introduction|recap)$/.test(classNames));
+  const parts = main.getElementsByTagName('div').filter(({ classNames }) => overviews.includes(classNames));
   return [description, ...parts.map(textOf)].filter(Boolean).join('\n');
 }
 

@@ -11,13 +11,14 @@ import type { SiteSource } from '../ui/render/site.ts';
 import { readPage } from './html.ts';
 import { lessonFiles } from './lesson-files.ts';
 import { addTranslation } from './not-found-page.ts';
-import { addPreloads, removeLazyStyles } from './preloads.ts';
+import { addPreloads } from './preloads.ts';
 import { makeRelative } from './relative-addresses.ts';
 import { searchIndex } from './search-index.ts';
 import { addPolicy } from './security-policy.ts';
 import { makeSelfContained } from './self-contained.ts';
 import { sitemaps } from './sitemap.ts';
 import { siteFolder, type Toolkit } from './toolkit.ts';
+import { removeUnusedStyles } from './unused-styles.ts';
 import { logoFile, webAppManifest } from './web-app-manifest.ts';
 
 export type Content = string | Uint8Array;
@@ -105,14 +106,14 @@ export class SiteBuilder {
     const file = fileOf(path);
     const rendered = await this.#renderer.render(path);
     if (!file.endsWith('.html')) return rendered;
-    const { frames, scripts } = this.#toolkit;
+    const { frames, scripts, styles } = this.#toolkit;
     const isFrame = file.startsWith(embedFolder);
     const page = readPage(isFrame ? finishFrame(rendered, { ...frames, version: await this.#version() }) : rendered);
     const { languages } = this.#source.course;
     for (const language of file === '404.html' ? languages : [])
       addTranslation(page, language, readPage(await this.#renderer.render(`${path}?language=${language}`)));
+    removeUnusedStyles(page, styles, scripts.imports);
     addPreloads(page, scripts);
-    removeLazyStyles(page, scripts);
     makeRelative(page, file);
     if (file === '404.html') await makeSelfContained(page, siteFolder);
     addPolicy(page);

@@ -18,18 +18,29 @@ export const manifestFile = new URL('toolkit.json', rendererFolder);
 export interface ScriptGraph {
   /** For each script of the pages, those that it imports, without `import()`. */
   readonly imports: Readonly<Record<string, readonly string[]>>;
-  /** The style sheets that only scripts behind an `import()` need. They load them by themselves. */
-  readonly lazyStyles: readonly string[];
   /** The script that builds lessons from their data. */
   readonly lessonBuilder: string;
   /** The file that the lab's worker starts with. */
   readonly worker: string;
 }
 
+/** The source sheets, such as `dock.scoped.css`, by the path of a built file. */
+type Sheets = Readonly<Record<string, readonly string[]>>;
+
+/** The pages' styles. */
+export interface StyleGraph {
+  /** What each script of a page needs, with all that it can load. */
+  readonly neededBy: Sheets;
+  /** What is in each file that was made for rendered components, or for scripts. */
+  readonly rendererFiles: Sheets;
+  readonly scriptFiles: Sheets;
+}
+
 export interface ToolkitManifest {
   /** The files of `siteFolder` that every site needs, whatever its course. */
   readonly assets: readonly string[];
   readonly scripts: ScriptGraph;
+  readonly styles: StyleGraph;
   readonly frames: FrameFiles;
   /** The service worker's code, without its list of files. */
   readonly serviceWorker: string;

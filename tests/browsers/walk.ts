@@ -4,7 +4,7 @@ import { until, type Tab } from './tab.ts';
 /** The rows of the terminal that is shown, without empty ones. */
 export const rows = `[...document.querySelectorAll('.xterm-rows')].filter((each) => each.offsetParent)
   .flatMap((each) => [...each.children].map((row) => row.textContent.replaceAll('\\u00a0', ' ').trimEnd())).filter(Boolean)`;
-export const terminal = '.screen:not([hidden])';
+export const terminal = '.terminal_screen:not([hidden])';
 /** Whether the terminal can be clicked: while a saved lab is being replayed, a notice covers it. */
 const open = `(() => {
   const { left, top, width, height } = document.querySelector('${terminal}').getBoundingClientRect();
@@ -62,7 +62,7 @@ export async function walk(tab: Tab, address: string, told: (what: string) => vo
   await see('Hangul', (lines) => lines.includes('안녕') && prompt(lines));
 
   await line('nano note.txt');
-  const editor = '.editor :is(.view-lines, .cm-content)';
+  const editor = '.browser_editor :is(.view-lines, .cm-content)';
   await until('the editor opens', () =>
     tab.evaluate<boolean>(`document.querySelector('${editor}')?.textContent.includes('안녕') ?? false`),
   );

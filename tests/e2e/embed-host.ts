@@ -41,7 +41,7 @@ export class EmbeddedLab {
   }
 
   async rows(): Promise<string[]> {
-    const texts = await this.frame.locator('.screen:not([hidden]) .xterm-rows > div').allTextContents();
+    const texts = await this.frame.locator('.terminal_screen:not([hidden]) .xterm-rows > div').allTextContents();
     return texts.map((text) => text.replaceAll('\u00a0', ' ').trimEnd());
   }
 
@@ -59,7 +59,7 @@ export class EmbeddedLab {
 
   /** Clicks into the terminal and types a line. */
   async type(line: string): Promise<void> {
-    await this.frame.locator('.screen:not([hidden])').click();
+    await this.frame.locator('.terminal_screen:not([hidden])').click();
     await this.page.keyboard.type(line);
     await this.page.keyboard.press('Enter');
   }

@@ -16,7 +16,7 @@ export class HostTerminal {
   constructor(page: Page, host: string) {
     this.page = page;
     this.host = host;
-    this.screen = page.locator(`.screen[data-host="${host}"]`);
+    this.screen = page.locator(`.terminal_screen[data-host="${host}"]`);
   }
 
   /** After a resize, xterm empties its rows and fills them just before the browser paints, so nobody sees them empty. */

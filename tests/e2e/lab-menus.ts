@@ -4,7 +4,7 @@ import type { Locator, Page } from '@playwright/test';
 
 async function openMenu(page: Page, id: string): Promise<Locator> {
   // The menu's content comes from its component, so wait until that is hydrated.
-  await page.locator(`.more-menu > [popovertarget="${id}"]:not(astro-island[ssr] *)`).click();
+  await page.locator(`.more-menu_more-menu > [popovertarget="${id}"]:not(astro-island[ssr] *)`).click();
   return page.locator(`#${id}`);
 }
 
@@ -16,7 +16,7 @@ export async function pressInLabMenu(page: Page, name: string): Promise<void> {
 
 /** The terminal has a menu of its own only where there's no toolbar. */
 export async function pressInTerminalMenu(page: Page, name: string): Promise<void> {
-  const id = (await page.locator('.upper > .time').isVisible()) ? 'time-menu' : 'terminal-menu';
+  const id = (await page.locator('.work_upper > .time_time').isVisible()) ? 'time-menu' : 'terminal-menu';
   await (await openMenu(page, id)).getByRole('button', { name, exact: true }).click();
 }
 

@@ -8,8 +8,12 @@ export const layoutFaults = (pane: Locator): Promise<string[]> =>
     const isSeen = (element: Element): boolean =>
       !isClipped(element) &&
       element.checkVisibility({ visibilityProperty: true }) &&
-      !element.closest('.prefix, .dots, .visits > .sentence');
-    const parts = [...root.querySelectorAll('.hexg, .shape-cells, .shape-meter > i, .capacity, .wire-stop')]
+      !element.closest('.short-name_prefix, .visitors_dots, .visitors_visits > .visitors_sentence');
+    const parts = [
+      ...root.querySelectorAll(
+        '.status_hexg, .amounts_shape-cells, .amounts_shape-meter > i, .amounts_capacity, .wires_wire-stop',
+      ),
+    ]
       .filter(isSeen)
       .map((element) => ({
         element,
@@ -24,7 +28,7 @@ export const layoutFaults = (pane: Locator): Promise<string[]> =>
       const range = document.createRange();
       range.selectNode(walker.currentNode);
       // A gauge's label that doesn't fit wraps out of sight.
-      const { bottom = Infinity } = element!.closest('.capacity')?.getBoundingClientRect() ?? {};
+      const { bottom = Infinity } = element!.closest('.amounts_capacity')?.getBoundingClientRect() ?? {};
       for (const box of range.getClientRects()) if (box.top < bottom) parts.push({ element: element!, name, box });
     }
 
@@ -39,7 +43,9 @@ export const layoutFaults = (pane: Locator): Promise<string[]> =>
     if (overflow > 1) return [`it has to be scrolled by ${overflow} pixels`];
     return parts.flatMap(({ element, name, box }, i) => {
       // These reach over a host's edge on purpose.
-      const holder = element.closest('.band.shared, .host-state, .trouble, .outside') ? null : element.closest('.host');
+      const holder = element.closest('.bands_band.bands_shared, .host_host-state, .host_trouble, .host_outside')
+        ? null
+        : element.closest('.host_host');
       const frames = [root, holder, element.closest('.clip')].flatMap((frame) => frame ?? []);
       const isCut = frames.some((frame) => !encloses(frame.getBoundingClientRect(), box));
       const overlapping = parts

@@ -40,13 +40,13 @@ async function open(address: string): Promise<Page> {
 
 async function runFirstCommand(page: Page): Promise<void> {
   await see(page.locator('.xterm-rows').first()).toContainText('root@');
-  await page.locator('.step[data-now] [data-run]').first().click();
+  await page.locator('.lesson-text_step[data-now] [data-run]').first().click();
 }
 
 async function solveFirstStep(page: Page): Promise<void> {
   await runFirstCommand(page);
-  await see(page.locator('.step[data-now] .afterwards')).toContainText('web.1');
-  await see(page.locator('.step[data-now] .afterwards')).toBeVisible();
+  await see(page.locator('.lesson-text_step[data-now] .lesson-text_afterwards')).toContainText('web.1');
+  await see(page.locator('.lesson-text_step[data-now] .lesson-text_afterwards')).toBeVisible();
 }
 
 beforeAll(async () => {
@@ -109,7 +109,7 @@ it(
     const page = await open(`${address}/de/first-service/`);
     await solveFirstStep(page);
     await goOn(page);
-    const step = page.locator('.step[data-now]');
+    const step = page.locator('.lesson-text_step[data-now]');
     await see(step).toContainText('Traffic has grown');
 
     edit('kurs/first-service/de.mdx', 'Traffic has grown', 'Mehr Besucher <Oops />');
@@ -141,20 +141,20 @@ it('builds a site without dead links, which keeps its own progress and works off
   const page = await open(`${origin}/site/`);
   await see(page).toHaveTitle('Kurs <b> & Co');
   await see(page.locator('html')).toHaveAttribute('lang', 'de');
-  await see(page.locator('.brand img')).toHaveAttribute('src', /logo\.svg$/);
+  await see(page.locator('.top_brand img')).toHaveAttribute('src', /logo\.svg$/);
   await page.locator('[data-continue]').click();
   await solveFirstStep(page);
   await page.goto(`${origin}/site/de/service-modes/`);
   await runFirstCommand(page);
-  await see(page.locator('.foot .btn.primary')).toBeVisible();
+  await see(page.locator('.work_foot .btn.primary')).toBeVisible();
   await page.goto(`${origin}/site/de/`);
-  await see(page.locator('.course a.begun')).toHaveCount(2);
+  await see(page.locator('.course-path_course a.front-page_begun')).toHaveCount(2);
   await page.locator('[data-opens="search"]').click();
   await page.getByRole('searchbox').fill('Traffic has grown');
   await see(page.locator('#search ol a')).toHaveAttribute('href', /de\/first-service\/#scale$/);
 
   const ours = await open(`${origin}/node_modules/${packageName()}/dist/en/menu/`);
-  await see(ours.locator('.menu a[href*="service-modes"]').first()).toBeVisible();
+  await see(ours.locator('.menu_menu a[href*="service-modes"]').first()).toBeVisible();
   expect(await ours.evaluate(() => localStorage.getItem('swarmbox:progress:service-modes'))).toBeNull();
   await ours.close();
 
@@ -201,26 +201,26 @@ it('teaches it to a class', { tags: 'full' }, async () => {
   const board = await open(/Teachers +(\S+)/.exec(said)![1]!);
   await board.getByRole('combobox', { name: w.lesson }).selectOption('first-service');
   await startClass(board);
-  await see(board.locator('.code')).toHaveText(/\d\d$/);
+  await see(board.locator('.class_code')).toHaveText(/\d\d$/);
 
   // Joining in the teacher's browser would sign the teacher out.
   const { executablePath, args } = await findShell();
   await using ownBrowser = await chromium.launch({ executablePath, args: [...args] });
   const learner = await ownBrowser.newPage();
   learner.on('pageerror', (error) => errors.push(String(error.stack)));
-  await learner.goto(`${new URL(board.url()).origin}/join#${await board.locator('.code').textContent()}`);
+  await learner.goto(`${new URL(board.url()).origin}/join#${await board.locator('.class_code').textContent()}`);
   await learner.getByRole('textbox', { name: w.name }).fill('Mina');
   await joinAndContinue(learner);
   await solveFirstStep(learner);
   await board.bringToFront();
   await board.setViewportSize({ width: 1440, height: 900 });
-  await see(board.locator('.learner-table td.solved')).toHaveCount(1);
+  await see(board.locator('.learner-table_learner-table td.results-table_solved')).toHaveCount(1);
   await board.getByRole('button', { name: 'Mina', exact: true }).click();
-  const screen = board.locator('.learner-panel .xterm-rows');
+  const screen = board.locator('.learner-panel_learner-panel .xterm-rows');
   await see(screen).toContainText('2 out of 2 tasks');
 
   await board.getByRole('tab', { name: w.tabs.marks }).click();
   for (const name of [markWords.en.assign, markWords.en.assignNow])
     await board.getByRole('button', { name, exact: true }).click();
-  await see(board.locator('.gradebook td').first()).toHaveText(/^1 \/ /);
+  await see(board.locator('.marks_gradebook td').first()).toHaveText(/^1 \/ /);
 });

@@ -104,7 +104,7 @@ async function playStep(visit: Visit, lesson: Lesson, step: Step): Promise<void>
     await options.getByText(right, { exact: true }).dispatchEvent('click');
   }
   await letPass(page, 1.5);
-  await expect(page.locator('.diagram-caption .sentence .pin')).toHaveCount(0);
+  await expect(page.locator('.diagram_diagram-caption .diagram_sentence .shapes_pin')).toHaveCount(0);
   await visit.shootStep(`${lesson.id}-${step.id}`, '3-afterwards');
 }
 

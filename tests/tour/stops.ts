@@ -65,12 +65,12 @@ export const stops: Readonly<Record<string, Stop>> = {
       'docker node update --availability drain swarm-worker1',
       'sleep 8; curl localhost:81',
     );
-    await page.locator('.host .cell:not(.past)').last().click();
+    await page.locator('.host_host .workload-marks_cell:not(.workload-marks_past)').last().click();
     await visit.shoot('why-buttons', [commonWords[language].lab]);
-    await page.locator('.diagram-caption .ask-why').first().click();
-    await expect(page.locator('.why-chain')).toBeVisible();
+    await page.locator('.diagram_diagram-caption .why_ask-why').first().click();
+    await expect(page.locator('.why_why-chain')).toBeVisible();
     await visit.shoot('why');
-    await page.locator('button.why-time').last().click();
+    await page.locator('button.why_why-time').last().click();
     await visit.shoot('why-past');
   },
 
@@ -86,7 +86,7 @@ export const stops: Readonly<Record<string, Stop>> = {
   async playground(visit) {
     await visit.open('lab/');
     await run(visit.page, 'docker stack services shop');
-    await visit.shoot('playground', [(await visit.page.locator('.mbar span').first().textContent())!]);
+    await visit.shoot('playground', [(await visit.page.locator('.phone_mbar span').first().textContent())!]);
   },
 
   async rehearsal(visit) {
@@ -96,7 +96,7 @@ export const stops: Readonly<Record<string, Stop>> = {
     await expect(example).toBeVisible();
     await visit.shoot('rehearsal-start');
     await example.click();
-    await visit.page.locator('.choices button').first().click();
+    await visit.page.locator('.conversion_choices button').first().click();
     const watch = visit.page.getByRole('button', { name: w.watch.open });
     await expect(watch.first()).toBeEnabled({ timeout: 120_000 });
     await visit.shoot('rehearsal-report');
@@ -113,7 +113,7 @@ export const stops: Readonly<Record<string, Stop>> = {
     await visit.shoot('incident');
     await button(page, goal.giveUp).click();
     await page.getByRole('dialog').getByRole('button', { name: confirm.giveUpAction }).click();
-    await expect(page.locator('.incident-review')).toBeVisible();
+    await expect(page.locator('.incident-review_incident-review')).toBeVisible();
     await visit.shoot('incident-review');
   },
 
@@ -124,7 +124,7 @@ export const stops: Readonly<Record<string, Stop>> = {
         localStorage.setItem(`swarmbox:review:${lesson}`, JSON.stringify({ days }));
     });
     await visit.open('review/');
-    await expect(visit.page.locator('.review-summary')).toContainText('3');
+    await expect(visit.page.locator('.review_review-summary')).toContainText('3');
     await visit.shoot('review');
     await visit.page.getByRole('link', { name: reviewWords[visit.language].start }).first().click();
     await run(visit.page, 'docker service ls');
@@ -133,7 +133,7 @@ export const stops: Readonly<Record<string, Stop>> = {
 
   async workshop(visit) {
     await visit.open('workshop/');
-    const preview = visit.page.frameLocator('.stage iframe:not(.loading)');
+    const preview = visit.page.frameLocator('.workshop_stage iframe:not(.workshop_loading)');
     await expect(preview.locator('.xterm-rows')).toContainText('root@');
     await visit.shoot('workshop');
   },
@@ -157,7 +157,7 @@ export const stops: Readonly<Record<string, Stop>> = {
     await expect(page.getByRole('cell', { name: classWords[language].solved }).nth(2)).toBeAttached();
     await visit.shoot('class-board');
     await page.getByRole('rowheader').first().getByRole('button').click();
-    await expect(page.locator('.learner-panel .xterm-rows')).toContainText('root@');
+    await expect(page.locator('.learner-panel_learner-panel .xterm-rows')).toContainText('root@');
     await visit.shoot('class-learner');
     await page.keyboard.press('Escape');
     for (const [id, name] of Object.entries(classWords[language].tabs).slice(1)) {
@@ -165,7 +165,7 @@ export const stops: Readonly<Record<string, Stop>> = {
       await visit.shoot(`class-tab-${id}`);
     }
     await button(page, classWords[language].big).click();
-    await expect(page.locator('.projector')).toBeVisible();
+    await expect(page.locator('.projector_projector')).toBeVisible();
     await visit.shoot('projector');
   },
 
@@ -185,8 +185,8 @@ export const stops: Readonly<Record<string, Stop>> = {
     await embedded!.expectRow(/^ID +NAME/);
     await visit.shoot('embed');
     await embedded!.type('curl 192.168.99.102:81');
-    await embedded!.frame.locator('.diagram-caption .ask-why').click();
-    await expect(embedded!.frame.locator('.why-chain')).toBeVisible();
+    await embedded!.frame.locator('.diagram_diagram-caption .why_ask-why').click();
+    await expect(embedded!.frame.locator('.why_why-chain')).toBeVisible();
     await visit.shoot('embed-why');
   },
 

@@ -64,7 +64,7 @@ export class Visit {
 
   /** Checks and photographs one moment of the scene, at the page's present size. On a phone, it shows the lab. */
   async shootStep(scene: string, moment: string): Promise<void> {
-    const lab = this.page.locator('.mbar [value=lab]');
+    const lab = this.page.locator('.phone_mbar [value=lab]');
     if (await lab.isVisible()) await lab.click();
     await this.#take(scene, `${this.language}-${moment}`);
   }

@@ -147,7 +147,7 @@ export class Prose {
         return { type: 'folded', kind: 'outcome', children: this.convert(blocksOf(tag)) };
       case 'Still':
         file.attributes(tag);
-        return element('div', this.convert(blocksOf(tag)), { class: 'still' });
+        return element('div', this.convert(blocksOf(tag)), { 'data-still': '' });
       case 'Run':
         return file.note(
           { type: 'command', ...file.attributes(tag, components.Run) },

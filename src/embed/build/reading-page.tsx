@@ -8,6 +8,7 @@ import { drawLivePart } from '../../ui/lesson/text/live-parts.ts';
 import type { Locale } from '../../ui/words/index.ts';
 import { embedWords } from '../../ui/words/sections/embed.ts';
 import type { ReadingPage } from '../frame/reader.ts';
+import * as workCss from '../../ui/lab/work.module.css';
 
 export function readingPage(lesson: Lesson, text: Text, locale: Locale): ReadingPage {
   const w = embedWords[locale];
@@ -23,7 +24,7 @@ export function readingPage(lesson: Lesson, text: Text, locale: Locale): Reading
     text: render(
       <article>
         {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- It scrolls, so the keyboard must reach it. */}
-        <div class="body prose" id="text" tabIndex={0}>
+        <div class={`${workCss.body} prose`} id="text" tabIndex={0}>
           <LessonText document={text.documents[locale]} scope={scope} />
         </div>
       </article>,

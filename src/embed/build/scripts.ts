@@ -2,8 +2,8 @@ import { createHash } from 'node:crypto';
 import { fileURLToPath } from 'node:url';
 import { rolldown, type InputOptions, type OutputOptions, type Plugin } from 'rolldown';
 import { viteImportGlobPlugin } from 'rolldown/experimental';
-import { build, type Rolldown } from 'vite';
 import { diagramNames } from '../../lab/details/names.ts';
+import { buildStyles, classNames } from './styles.ts';
 import { buildWorkers } from './workers.ts';
 
 /*
@@ -26,12 +26,10 @@ const frameEnvironment: Plugin = {
   },
 };
 
-const optionsFor = (scope: 'page' | 'worker'): InputOptions => ({
-  plugins: [viteImportGlobPlugin({ root }), ...(scope === 'page' ? [frameEnvironment] : [])],
+const optionsFor = (scope: 'page' | 'worker', sheets = new Set<string>()): InputOptions => ({
+  plugins: [viteImportGlobPlugin({ root }), ...(scope === 'page' ? [frameEnvironment, classNames(sheets)] : [])],
   cwd: root,
   platform: 'browser',
-  // Frames get the styles of the site's components from the sheets in styles/.
-  moduleTypes: { '.css': 'empty' },
   // The Markdown parser's build for browsers needs a document, which a worker lacks.
   resolve: { conditionNames: [...(scope === 'worker' ? ['worker'] : []), 'browser', 'import', 'default'] },
   transform: {
@@ -79,20 +77,10 @@ const scripts: Readonly<Record<string, Script>> = {
   'package.js': { input: 'embed/scorm/make.ts', name: 'swarmboxPackage' },
 };
 
-const sheets = [
-  'embed/styles/frame.css',
-  'embed/styles/lab.css',
-  'embed/styles/lesson.css',
-  'embed/styles/figure.css',
-  'embed/styles/fonts.css',
-  'features/on-call/embed/incident.css',
-  'features/runnable-docs/embed/dock/dock-lab.css',
-];
-
-/** Classic scripts can't share chunks, so each one is bundled on its own. */
-async function bundle({ input, extendsLab, ...output }: Script): Promise<string> {
+/** Classic scripts can't share chunks, so each one is bundled on its own. It adds its styles to `sheets`. */
+async function bundle({ input, extendsLab, ...output }: Script, sheets: Set<string>): Promise<string> {
   const external = extendsLab ? Object.values(sharedModules) : [];
-  const built = await rolldown({ ...optionsFor('page'), input: source(input), external });
+  const built = await rolldown({ ...optionsFor('page', sheets), input: source(input), external });
   const { output: files } = await built.generate({
     format: 'iife',
     codeSplitting: false,
@@ -103,24 +91,6 @@ async function bundle({ input, extendsLab, ...output }: Script): Promise<string>
   });
   await built.close();
   return files[0].code;
-}
-
-/** Style sheets with their imports, and the files that they refer to. */
-async function styles(input: string[]): Promise<(readonly [string, string | Uint8Array])[]> {
-  const built = await build({
-    configFile: false,
-    root,
-    logLevel: 'warn',
-    build: {
-      write: false,
-      assetsInlineLimit: 0,
-      reportCompressedSize: false,
-      rolldownOptions: { input, checks: { bundlerTimings: false }, output: { assetFileNames: '[name][extname]' } },
-    },
-    experimental: { renderBuiltUrl: () => ({ relative: true }) },
-  });
-  const { output } = (Array.isArray(built) ? built[0] : built) as Rolldown.RolldownOutput;
-  return output.flatMap((file) => (file.type === 'asset' ? [[file.fileName, file.source] as const] : []));
 }
 
 /** The modules that other scripts take from the lab's script, by their names in lab/shared.ts. */
@@ -148,12 +118,14 @@ const sharedGlobalOf = (path: string): string =>
 
 export async function buildScripts(): Promise<BuiltFiles> {
   const workers = { lab: source('lab/worker/worker.ts'), tools: source('embed/tools/worker.ts') };
-  const [ofPages, { emulator, tools }, ofStyles] = await Promise.all([
-    Promise.all(Object.entries(scripts).map(async ([file, script]) => [file, await bundle(script)] as const)),
+  const sheets = new Map(Object.keys(scripts).map((file) => [file, new Set<string>()]));
+  const [ofPages, { emulator, tools }] = await Promise.all([
+    Promise.all(
+      Object.entries(scripts).map(async ([file, script]) => [file, await bundle(script, sheets.get(file)!)] as const),
+    ),
     buildWorkers(workers, optionsFor('worker')),
-    styles(sheets.map(source)),
   ]);
-  return new Map([...ofPages, ['tools.js', tools], ['emulator.js', emulator], ...ofStyles]);
+  return new Map([...ofPages, ['tools.js', tools], ['emulator.js', emulator], ...(await buildStyles(sheets))]);
 }
 
 /** A short hash of all files. */

@@ -15,6 +15,9 @@ import { prefersStill } from '../../ui/lab/motion.ts';
 import { placeQuery } from '../../ui/offline/protocol.ts';
 import { connect } from '../frame/connect.ts';
 import type { ExperimentPage, TakeOverOptions } from './experiment-page.ts';
+import * as experimentCss from '../../ui/experiment/experiment.module.css';
+import * as figureCss from '../styles/figure.module.css';
+import * as workCss from '../../ui/lab/work.module.css';
 
 /* The script of an experiment's frame. It plays recordings, and only loads a lab when the reader takes over. */
 
@@ -69,7 +72,7 @@ const takeOver: ExperimentOptions['takeOver'] = async (lab, origin, question) =>
   const worker = start();
   try {
     await Promise.all([worker, load(!('swarmboxTakeOver' in self) && 'lab.js')]);
-    await load('lesson.css', !isApart() && 'fonts.css');
+    await load('lab.css', 'lesson.css', !isApart() && 'fonts.css');
   } catch (error) {
     void worker.then((unused) => unused.terminate()).catch(() => undefined);
     throw error;
@@ -149,12 +152,12 @@ function loadPageFonts(page: Document): void {
 
 /** The picture keeps its greatest height so far, or the page around it would jump while it plays. */
 const sizes = new ResizeObserver(() => {
-  const picture = document.querySelector<HTMLElement>('.grows .experiment-picture');
+  const picture = document.querySelector<HTMLElement>(`.grows .${experimentCss.experimentPicture}`);
   if (picture?.dataset['width'] !== String(innerWidth)) picture?.style.removeProperty('min-height');
   if (picture) Object.assign(picture.dataset, { width: innerWidth });
   picture?.style.setProperty('min-height', `${picture.offsetHeight}px`);
   const height = Math.ceil(document.body.scrollHeight);
-  setHeight(height, height + document.querySelector<HTMLElement>('.figure-still')!.offsetHeight);
+  setHeight(height, height + document.querySelector<HTMLElement>(`.${figureCss.figureStill}`)!.offsetHeight);
 });
 
 /** A figure without choices plays by itself, once, when it comes into sight. */
@@ -167,7 +170,7 @@ function playWhenVisible(): void {
     },
     { threshold: 0.5 },
   );
-  watch.observe(document.querySelector('.experiment-picture')!);
+  watch.observe(document.querySelector(`.${experimentCss.experimentPicture}`)!);
 }
 
 root.classList.add('js');
@@ -192,6 +195,6 @@ if (window === top && !isApart() && experiment.choices.length > 0)
 addEventListener('beforeprint', () => state.playing.value?.player.seek(Infinity));
 addEventListener('keydown', ({ key }) => {
   // In a lab, and in a menu, the key has a job already.
-  if (place && key === 'Escape' && !document.querySelector('.lab, :popover-open'))
+  if (place && key === 'Escape' && !document.querySelector(`.${workCss.lab}, :popover-open`))
     parent.postMessage(closeMessage, '*');
 });

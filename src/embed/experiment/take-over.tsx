@@ -18,12 +18,19 @@ import { experimentWords } from '../../ui/words/sections/experiment.ts';
 import { arrange } from '../lab/arrange.ts';
 import { leaveWheel } from '../lab/mouse-wheel.ts';
 import type { TakeOverOptions } from './experiment-page.ts';
+import * as appCss from '../../ui/layout/app.module.css';
+import * as figureCss from '../styles/figure.module.css';
+import * as frameCss from '../../ui/embedded/frame.module.css';
+import * as workCss from '../../ui/lab/work.module.css';
 
 /** Replaces an experiment's figure with a live lab that has its cluster. */
 export function takeOver({ lab, origin, question, onBack, ...options }: TakeOverOptions): void {
   const page = createFramedPage({ ...options, name: 'experiment', header: lab.header, start: lab, saved: undefined });
   page.timeline.origin = origin;
-  const root = Object.assign(document.createElement('div'), { id: 'app', className: 'frame app' });
+  const root = Object.assign(document.createElement('div'), {
+    id: 'app',
+    className: `${frameCss.frame} ${appCss.app}`,
+  });
   document.body.replaceChildren(root);
   render(
     <LabContext.Provider value={page}>
@@ -54,15 +61,15 @@ function TakenOver({ onBack }: Pick<TakeOverOptions, 'onBack'>): JSX.Element {
   const { t, locale } = useLab();
   return (
     <>
-      <div class="frame-top taken-over">
+      <div class={`${frameCss.frameTop} ${figureCss.takenOver}`}>
         <button type="button" class="btn s" onClick={onBack}>
           <Icon name="back" size={14} />
           {experimentWords[locale].back}
         </button>
         <span class="grow mute">{experimentWords[locale].notKept}</span>
       </div>
-      <div class="work">
-        <section class="lab" aria-label={t.lab}>
+      <div class={workCss.work}>
+        <section class={workCss.lab} aria-label={t.lab}>
           <LabPanes t={t} notices={<Tip t={t} />}>
             <TimeBar t={t} />
           </LabPanes>

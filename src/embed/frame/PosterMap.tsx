@@ -6,6 +6,7 @@ import type { Palette } from '../../ui/lab/map/model/services.ts';
 import { symbolOf } from '../../ui/lab/map/model/workloads.ts';
 import { StillHosts, type StillHost } from '../../ui/lab/map/StillHosts.tsx';
 import type { EmbedWords } from '../../ui/words/sections/embed.ts';
+import * as machinesCss from '../../ui/lab/map/machines.module.css';
 
 /** The most tasks that a host shows: more would push the other hosts out of view. */
 const tasksShown = 6;
@@ -28,7 +29,7 @@ export function PosterMap(props: { view: View; palette: Palette; t: Messages; w:
     };
   });
   return (
-    <div class="map" style={{ '--n': hosts.length }} role="group" aria-label={w.cluster}>
+    <div class={machinesCss.map} style={{ '--n': hosts.length }} role="group" aria-label={w.cluster}>
       <h2 class="vh">{w.cluster}</h2>
       <StillHosts hosts={hosts} />
     </div>

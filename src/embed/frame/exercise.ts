@@ -1,6 +1,8 @@
 import { hostNamesOf } from '../../lessons/formats/exercise/hosts.ts';
 import { fill } from '../../i18n/text.ts';
 import type { FramePage } from '../../ui/embedded/frame-page.ts';
+import * as frameCss from '../../ui/embedded/frame.module.css';
+import * as hostCss from '../../ui/lab/map/host.module.css';
 
 /*
  * The script of frames without a lesson, loaded before frame.ts, which uses it as `swarmboxExercise`: reads the exercise
@@ -30,7 +32,7 @@ export function showExercise(source: string, page: FramePage): string[] {
   if (typeof title === 'string')
     for (const place of ['title', '#title', '#poster h1']) find(place).textContent = title.slice(0, 200);
   const names = hostNamesOf(given ?? {});
-  const hosts = find('#poster .hosts');
+  const hosts = find(`#poster .${hostCss.hosts}`);
   const [first, second = first] = hosts.children;
   hosts.parentElement!.style.setProperty('--n', String(names.length));
   hosts.replaceChildren(
@@ -41,7 +43,7 @@ export function showExercise(source: string, page: FramePage): string[] {
       return host;
     }),
   );
-  find('.paper').textContent = Array.isArray(given?.['run']) ? given['run'].join('\n') : '';
+  find(`.${frameCss.paper}`).textContent = Array.isArray(given?.['run']) ? given['run'].join('\n') : '';
   const steps = Array.isArray(given?.['steps']) ? (given['steps'] as ({ id?: string } | null)[]) : [];
   const minutes = given?.['minutes'];
   const facts = [

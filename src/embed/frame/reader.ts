@@ -9,6 +9,13 @@ import { showMeanings } from '../../ui/lesson/text/meanings.ts';
 import { fill } from '../../ui/words/index.ts';
 import type { EmbedWords } from '../../ui/words/sections/embed.ts';
 import { linkInFrame, watchText } from './text-links.ts';
+import * as appCss from '../../ui/layout/app.module.css';
+import * as frameCss from '../../ui/embedded/frame.module.css';
+import * as goalCss from '../../ui/lesson/goal/goal.module.css';
+import * as headerControlsCss from '../../ui/embedded/header-controls.module.css';
+import * as projectCss from '../../ui/project/project.module.css';
+import * as readingCss from '../styles/reading.module.css';
+import * as workCss from '../../ui/lab/work.module.css';
 
 /* The script that lets a lesson be read before its lab is downloaded. frame.ts loads it as `swarmboxReader`. */
 
@@ -54,8 +61,10 @@ export default function showText({ lessonPage, size, isKept, chooseStep, tell }:
   const follow = (): void => {
     const at = all('[data-poster]').findIndex(({ hidden }) => !hidden);
     showSection(steps[at]!);
-    all('.step-choice .num')[0]?.replaceChildren(fill(page.words.stepOf, { n: at + 1, all: steps.length }));
-    for (const button of all('.step-choice button')) {
+    all(`.${headerControlsCss.stepChoice} .num`)[0]?.replaceChildren(
+      fill(page.words.stepOf, { n: at + 1, all: steps.length }),
+    );
+    for (const button of all(`.${headerControlsCss.stepChoice} button`)) {
       const step = steps[at + Number(button.getAttribute('value'))];
       button.setAttribute('aria-disabled', String(step === undefined));
       button.onclick = () => step !== undefined && chooseStep(step);
@@ -87,7 +96,7 @@ export default function showText({ lessonPage, size, isKept, chooseStep, tell }:
   const handOver = (): void => {
     reading.abort();
     stopAnswers();
-    const controls = `:is(input, summary, ${labButtons}):not(.goal *, .drills *)`;
+    const controls = `:is(input, summary, ${labButtons}):not(.${goalCss.goal} *, .${projectCss.drills} *)`;
     const twins = all(controls, find('#text'));
     for (const [i, control] of all(controls, text).entries()) {
       if (control === focused && document.hasFocus()) twins[i]?.focus({ preventScroll: true });
@@ -101,9 +110,12 @@ export default function showText({ lessonPage, size, isKept, chooseStep, tell }:
 /** Puts the text beside the poster, and returns the element that scrolls it. */
 function insert({ controls, text }: ReadingPage, lessonPage: string | undefined): HTMLElement {
   document.documentElement.classList.add('lesson');
-  find('.frame').classList.add('app');
+  find(`.${frameCss.frame}`).classList.add(appCss.app);
   find('#title').insertAdjacentHTML('afterend', controls);
-  const work = Object.assign(document.createElement('div'), { className: 'work reading', innerHTML: text });
+  const work = Object.assign(document.createElement('div'), {
+    className: `${workCss.work} ${readingCss.reading}`,
+    innerHTML: text,
+  });
   find('#poster').before(work);
   work.append(find('#poster'));
   for (const link of all('#text a')) {

@@ -12,6 +12,8 @@ import { ShareButton } from '../../ui/sharing/ShareButton.tsx';
 import { embedWords, type EmbedWords } from '../../ui/words/sections/embed.ts';
 import { EmbeddedText, type TextProps } from './EmbeddedText.tsx';
 import { GoalStatus } from './GoalStatus.tsx';
+import * as frameLayoutCss from '../styles/frame-layout.module.css';
+import * as workCss from '../../ui/lab/work.module.css';
 
 interface Props extends TextProps {
   /** A draft has no address, so it can't be shared or opened in a window. */
@@ -35,13 +37,13 @@ export function EmbeddedLab({ isDraft, controls, first, source, keeping, ...text
   return (
     <FrameLayout {...{ isDraft, source }} title={text.exercise.lesson.title[locale]} steps={<Steps w={w} />}>
       {keeping === 'failed' && (
-        <p class="unsaved" role="alert">
+        <p class={frameLayoutCss.unsaved} role="alert">
           {w.unsaved}
         </p>
       )}
-      <div class="work">
+      <div class={workCss.work}>
         <EmbeddedText {...text} />
-        <section class="lab" aria-label={t.lab}>
+        <section class={workCss.lab} aria-label={t.lab}>
           {/* A package's own page says what is kept. */}
           <LessonPanes
             tools={!isPackaged() && <p>{keeping === 'kept' ? w.kept : w.notKept}</p>}

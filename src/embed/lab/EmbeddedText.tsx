@@ -12,6 +12,9 @@ import { conditions } from '../../ui/words/conditions.ts';
 import { challengeWords } from '../../ui/words/sections/challenge.ts';
 import { linkInFrame } from '../frame/text-links.ts';
 import { ChallengeRules } from './ChallengeRules.tsx';
+import * as dockCss from '../../ui/lesson/goal/dock.module.css';
+import * as lessonTextCss from '../../ui/lesson/text/lesson-text.module.css';
+import * as workCss from '../../ui/lab/work.module.css';
 
 export interface TextProps extends Pick<LabOptions, 'locale' | 'lessonPage' | 'challenge'> {
   exercise: Exercise;
@@ -39,15 +42,17 @@ export function EmbeddedText({
   return (
     <article>
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- It scrolls, so the keyboard must reach it. */}
-      <div class="body prose" id="text" lang={lang} tabIndex={0}>
+      <div class={`${workCss.body} prose`} id="text" lang={lang} tabIndex={0}>
         <LessonText document={shown} scope={scope} detailsOf={() => ({ belowTitle })} />
-        <div class={shown.recap.length > 0 ? 'ending of-lesson' : 'ending'}>
+        <div
+          class={shown.recap.length > 0 ? `${lessonTextCss.ending} ${lessonTextCss.ofLesson}` : lessonTextCss.ending}
+        >
           <div class={challenge && 'challenge-report'}>
             <Report locale={locale} />
           </div>
         </div>
       </div>
-      <div class="foot docked">
+      <div class={`${workCss.foot} ${dockCss.docked}`}>
         <GoalDock {...{ locale, checks }} language={lang ?? document.documentElement.lang} firstGoal="" />
       </div>
     </article>

@@ -7,6 +7,8 @@ import { checksOf } from '../../ui/lesson/goal/Checks.tsx';
 import { solvedStatus } from '../../ui/lesson/goal/solved-status.ts';
 import { nextCommand, useWayForward } from '../../ui/lesson/steps/way-forward.ts';
 import { readOnBelowLab } from './lab-in-text.ts';
+import * as growingCss from '../styles/growing.module.css';
+import * as noticeCss from '../../ui/lab/terminal/notices/notice.module.css';
 
 /** Says how the goal stands, below the terminal of a lab that sits in its text. The goal itself may be far below. */
 export function GoalStatus(): JSX.Element {
@@ -19,7 +21,13 @@ export function GoalStatus(): JSX.Element {
   const status = failing?.isQuestion && nextCommand(page) ? t.commandLeft : failing && statusOf(failing, t);
   const { title, detail } = way ? solvedStatus(page, way) : { title: undefined, detail: status };
   return (
-    <div class={title ? 'notice goal-status met' : 'notice goal-status'}>
+    <div
+      class={
+        title
+          ? `${noticeCss.notice} ${growingCss.goalStatus} ${growingCss.met}`
+          : `${noticeCss.notice} ${growingCss.goalStatus}`
+      }
+    >
       <Icon name={title ? 'check' : 'flag'} size={14} />
       <p class="grow">
         {title && <b>{title} </b>}

@@ -4,11 +4,14 @@ import type { ViewName } from '../../ui/embedded/options.ts';
 import type { LabPage } from '../../ui/lab/lab-page.ts';
 import { pressedInSolution } from '../../ui/lab/map/needed-action.ts';
 import { placeLabInText } from './lab-in-text.ts';
+import * as lessonTextCss from '../../ui/lesson/text/lesson-text.module.css';
+import * as workCss from '../../ui/lab/work.module.css';
+import '../styles/frame-layout.module.css';
 
 /** How much there is to read: nothing, only goals, or a text. */
 export type Reading = 'none' | 'goals' | 'text';
 
-/** Tells layout.css what the frame has to show, and chooses the view that a small one starts with. */
+/** Tells frame-layout.module.css what the frame has to show, and chooses the view that a small one starts with. */
 export function arrange(page: LabPage, view: ViewName, reading: Reading): void {
   const { layout, diagrams } = page;
   const { dataset, classList } = document.documentElement;
@@ -22,7 +25,7 @@ export function arrange(page: LabPage, view: ViewName, reading: Reading): void {
   // The poster has just shown the goal.
   if (reading === 'goals' && layout.phoneView.value === 'text' && !isGrowing()) layout.revealTerminal();
   if (view === 'split' && reading === 'text') showTextOfEachStep(page);
-  if (reading === 'text' && document.querySelector('.step')) placeLabInText();
+  if (reading === 'text' && document.querySelector(`.${lessonTextCss.step}`)) placeLabInText();
   if (reading !== 'none') markMapFirst(page);
 }
 
@@ -41,6 +44,6 @@ function markMapFirst(page: LabPage): void {
   effect(() => {
     const [first] = page.diagrams.step?.solution ?? [];
     const isPressed = typeof first === 'object' && 'type' in first && pressedInSolution(page) !== undefined;
-    document.querySelector('.work')?.toggleAttribute('data-map-first', isPressed);
+    document.querySelector(`.${workCss.work}`)?.toggleAttribute('data-map-first', isPressed);
   });
 }

@@ -10,6 +10,7 @@ import { mistakeLine } from '../../validation/mistake.ts';
 import { takeOver } from '../experiment/take-over.tsx';
 import { run } from './run.tsx';
 import * as shared from './shared.ts';
+import '../styles/frame-lab.module.css';
 
 /* The entry of a running lab's script. */
 

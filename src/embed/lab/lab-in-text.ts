@@ -1,20 +1,25 @@
 import { isGrowing } from '../../ui/embedded/growing.ts';
+import * as commandBlockCss from '../../ui/lesson/text/command-block.module.css';
+import * as goalCss from '../../ui/lesson/goal/goal.module.css';
+import * as lessonTextCss from '../../ui/lesson/text/lesson-text.module.css';
+import * as workCss from '../../ui/lab/work.module.css';
+import '../styles/growing.module.css';
 
 /**
  * In a frame that grows, the lab sits below the command that was run last, or else below the goal. Its reader then
- * scrolls in one direction only. Moving the lab's elements would reset them, so growing.css lays it over a gap.
+ * scrolls in one direction only. Moving the lab's elements would reset them, so growing.module.css lays it over a gap.
  */
 export function placeLabInText(): void {
   const find = (selector: string): HTMLElement => document.querySelector(selector)!;
-  const [work, text, lab] = [find('.work'), find('#text'), find('.lab')];
+  const [work, text, lab] = [find(`.${workCss.work}`), find('#text'), find(`.${workCss.lab}`)];
   let pressed: Element | undefined;
   let above: Element | undefined;
   const place = (): void => {
     if (!isGrowing()) return;
-    const goal = find('.step[data-now] .goal');
+    const goal = find(`.${lessonTextCss.step}[data-now] .${goalCss.goal}`);
     if (!pressed?.checkVisibility()) pressed = undefined;
     above?.removeAttribute('data-above-lab');
-    above = pressed ?? goal.querySelector('.goal-text') ?? goal.previousElementSibling!;
+    above = pressed ?? goal.querySelector(`.${goalCss.goalText}`) ?? goal.previousElementSibling!;
     above.toggleAttribute('data-above-lab', true);
     work.style.setProperty('--lab-height', `${lab.offsetHeight}px`);
     work.style.setProperty('--lab-top', `${above.getBoundingClientRect().bottom - work.getBoundingClientRect().top}px`);
@@ -26,9 +31,12 @@ export function placeLabInText(): void {
   for (const each of [text, lab]) observer.observe(each);
   text.addEventListener('click', ({ target }) => {
     pressed =
-      (target as Element).closest('[data-run], [data-edit], [data-visit]')?.closest('.cmd, figure, p') ?? pressed;
+      (target as Element)
+        .closest('[data-run], [data-edit], [data-visit]')
+        ?.closest(`.${commandBlockCss.cmd}, figure, p`) ?? pressed;
     // Commands that follow each other stay together.
-    while (pressed?.matches('.cmd:has(+ .cmd)')) pressed = pressed.nextElementSibling!;
+    while (pressed?.matches(`.${commandBlockCss.cmd}:has(+ .${commandBlockCss.cmd})`))
+      pressed = pressed.nextElementSibling!;
     place();
   });
 }

@@ -29,6 +29,10 @@ import { linkInFrame, watchText } from '../frame/text-links.ts';
 import { storedIn, tellState } from './remembered.ts';
 import { arrange, type Reading } from './arrange.ts';
 import { localeOf } from '../../i18n/text.ts';
+import * as appCss from '../../ui/layout/app.module.css';
+import * as frameCss from '../../ui/embedded/frame.module.css';
+import * as machinesCss from '../../ui/lab/map/machines.module.css';
+import '../styles/frame-lesson.module.css';
 
 interface Prepared extends Omit<LabOptions, 'exercise'> {
   exercise: Exercise;
@@ -52,7 +56,10 @@ export function run(options: Prepared): RunningLab {
     isDraft || memory
       ? (stepFor(exercise.lesson, memory?.firstStep) ?? exercise.lesson.steps[0]!).id
       : runner.shownStep;
-  const root = Object.assign(document.createElement('div'), { id: 'app', className: 'frame app' });
+  const root = Object.assign(document.createElement('div'), {
+    id: 'app',
+    className: `${frameCss.frame} ${appCss.app}`,
+  });
   /** A lesson in another language, such as Japanese, has the English interface. Its fonts depend on this. */
   const { lang } = document.documentElement;
   const draw = (locale: Locale): void => {
@@ -106,7 +113,8 @@ export function run(options: Prepared): RunningLab {
     ...requests,
     focus: (isTyping) => {
       if (isTyping && view !== 'map') return enterTerminal();
-      const target = view === 'map' ? root.querySelector<HTMLElement>('.map [data-target]') : shownFrame();
+      const target =
+        view === 'map' ? root.querySelector<HTMLElement>(`.${machinesCss.map} [data-target]`) : shownFrame();
       target?.focus({ preventScroll: true });
     },
     reset: () => runner.restartStep(first),

@@ -4,19 +4,9 @@ import type { ScriptGraph } from '../toolkit.ts';
 const chunksOf = (bundle: Rolldown.OutputBundle): Rolldown.OutputChunk[] =>
   Object.values(bundle).filter((file) => file.type === 'chunk');
 
-function lazyStylesOf(chunks: readonly Rolldown.OutputChunk[]): string[] {
-  const eager = new Set(chunks.filter(({ isEntry }) => isEntry));
-  for (const { imports } of eager) for (const each of chunks) if (imports.includes(each.fileName)) eager.add(each);
-  const stylesOf = (some: readonly Rolldown.OutputChunk[]): string[] =>
-    some.flatMap(({ viteMetadata }) => [...(viteMetadata?.importedCss ?? [])]);
-  const needed = stylesOf([...eager]);
-  return stylesOf(chunks).filter((file) => !needed.includes(file));
-}
-
 /** Notes the scripts that the bundler makes. */
 export class BuiltScripts implements ScriptGraph {
   readonly imports: Record<string, readonly string[]> = {};
-  lazyStyles: readonly string[] = [];
   lessonBuilder = '';
   worker = '';
 
@@ -25,8 +15,8 @@ export class BuiltScripts implements ScriptGraph {
     return {
       name: 'swarmbox:scripts-of-pages',
       applyToEnvironment: ({ name }) => name === 'client',
-      generateBundle: (_, bundle) => {
-        this.lazyStyles = lazyStylesOf(chunksOf(bundle));
+      // By now, the files that only had styles are gone.
+      writeBundle: (_, bundle) => {
         for (const { fileName, moduleIds, imports } of chunksOf(bundle)) {
           this.imports[fileName] = imports;
           if (moduleIds.some((id) => id.endsWith('/course/bundle/build-lesson.ts'))) this.lessonBuilder = fileName;

@@ -4,6 +4,7 @@ import type { AstroIntegration, InjectedRoute } from 'astro';
 import { buildScripts, type BuiltFiles } from '../../embed/build/scripts.ts';
 import { rendererFolder, siteFolder } from '../toolkit.ts';
 import { BuiltScripts } from './built-scripts.ts';
+import { BuiltStyles } from './built-styles.ts';
 import { rendererBundle, removeMachinePaths } from './renderer-bundle.ts';
 import { watchContent } from './watch-content.ts';
 import { writeToolkit } from './write-toolkit.ts';
@@ -37,6 +38,7 @@ function routes(): InjectedRoute[] {
  */
 export function publish({ licenses }: Options): AstroIntegration {
   const scripts = new BuiltScripts();
+  const styles = new BuiltStyles();
   let embedded: Promise<BuiltFiles>;
   const name = 'swarmbox';
   return {
@@ -48,7 +50,7 @@ export function publish({ licenses }: Options): AstroIntegration {
           output: 'server',
           build: { client: pathToFileURL(`${siteFolder}/`), server: rendererFolder },
           vite: {
-            plugins: [scripts.ofPages(), rendererBundle(), watchContent()],
+            plugins: [scripts.ofPages(), styles.plugin(), rendererBundle(), watchContent()],
             worker: { plugins: () => [scripts.ofWorker()] },
           },
         });
@@ -71,7 +73,7 @@ export function publish({ licenses }: Options): AstroIntegration {
       },
       'astro:build:done': async ({ logger }) => {
         removeMachinePaths();
-        await writeToolkit(scripts, await embedded, licenses());
+        await writeToolkit(scripts, styles, await embedded, licenses());
         logger.info('The code is bundled. `npm run build` also renders the pages.');
       },
     },

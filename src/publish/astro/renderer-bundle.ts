@@ -23,6 +23,11 @@ export const rendererBundle = (): Plugin => ({
   applyToEnvironment: ({ name }) => name === 'ssr',
   resolveId: (_, importer, { kind }) =>
     kind === 'dynamic-import' && isOurCode(importer) ? { id: 'swarmbox:browser-only', external: true } : null,
+  // Astro puts in an MDX page's style sheets where it finds these marks in double quotes, but the minifier has changed those.
+  generateBundle(_, bundle) {
+    for (const file of Object.values(bundle))
+      if (file.type === 'chunk') file.code = file.code.replaceAll(/`(@@ASTRO-(?:LINKS|STYLES)@@)`/g, '"$1"');
+  },
 });
 
 /**

@@ -6,7 +6,7 @@ import { filesIn } from '../../course/files/files-in.ts';
 import { frameFiles } from '../../embed/build/frame-files.ts';
 import type { BuiltFiles } from '../../embed/build/scripts.ts';
 import { linkPicture } from '../../ui/render/link-picture.ts';
-import { manifestFile, siteFolder, type ToolkitManifest } from '../toolkit.ts';
+import { manifestFile, siteFolder, type StyleGraph, type ToolkitManifest } from '../toolkit.ts';
 import { writeFiles } from '../write-site.ts';
 import { drawAppIcons } from './app-icons.ts';
 import type { BuiltScripts } from './built-scripts.ts';
@@ -27,7 +27,12 @@ async function bundleServiceWorker(): Promise<string> {
 }
 
 /** Adds the remaining assets to those that Astro has bundled, and describes them all for `SiteBuilder`. */
-export async function writeToolkit(scripts: BuiltScripts, embedded: BuiltFiles, licenses: string): Promise<void> {
+export async function writeToolkit(
+  scripts: BuiltScripts,
+  styles: StyleGraph,
+  embedded: BuiltFiles,
+  licenses: string,
+): Promise<void> {
   writeFiles(siteFolder, [
     ...[...embedded].map(([name, content]) => [`embed/v1/${name}`, content] as const),
     ...(await drawAppIcons()),
@@ -35,10 +40,11 @@ export async function writeToolkit(scripts: BuiltScripts, embedded: BuiltFiles, 
     [linkPicture.plainPath, await drawLinkPicture({ hasName: false })],
     ['licenses.txt', licenses],
   ]);
-  const { imports, lazyStyles, lessonBuilder, worker } = scripts;
+  const { imports, lessonBuilder, worker } = scripts;
   const manifest: ToolkitManifest = {
     assets: filesIn(siteFolder).map((path) => relative(siteFolder, path).replaceAll(sep, '/')),
-    scripts: { imports, lazyStyles, lessonBuilder, worker },
+    scripts: { imports, lessonBuilder, worker },
+    styles,
     frames: frameFiles(embedded, siteFolder),
     serviceWorker: await bundleServiceWorker(),
     colours: { background: colour('bg'), accent: colour('accent') },

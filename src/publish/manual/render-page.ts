@@ -76,7 +76,7 @@ function fitNarrowScreens(page: HTMLElement): void {
 /** A phone shows a wide table's rows as a list, in which each cell needs its column's name. */
 function labelIfWide(table: HTMLElement): void {
   if (table.querySelectorAll('td').every(({ text }) => text.length <= shortCell)) return;
-  table.classList.add('wide');
+  table.classList.add('manual_wide');
   const names = table.querySelectorAll('th').map(({ text }) => text);
   for (const row of table.querySelectorAll('tr'))
     for (const [i, cell] of row.querySelectorAll('td').entries())
@@ -90,5 +90,5 @@ function inTopics(page: HTMLElement): string {
     const before = block.rawTagName === 'h2' || block.rawTagName === 'h3' ? '' : (topics.pop() ?? '');
     topics.push(before + block.toString());
   }
-  return topics.map((topic) => topic.trim() && `<section class="topic">${topic}</section>`).join('');
+  return topics.map((topic) => topic.trim() && `<section class="manual_topic" data-topic>${topic}</section>`).join('');
 }

@@ -17,6 +17,8 @@ import { ShareLab } from '../../ui/sharing/ShareLab.tsx';
 import { fill, type Locale } from '../../ui/words/index.ts';
 import type { homeWords } from '../../ui/words/sections/home.ts';
 import { sceneOf, type Scene } from './power-cut.ts';
+import * as css from './home-lab.module.css';
+import * as workCss from '../../ui/lab/work.module.css';
 
 const suggestions = ['docker service ps shop', 'docker service update --image demo/web:1.1 shop'];
 
@@ -46,7 +48,7 @@ function Parts({ hosts, words, first, picture }: Props): JSX.Element {
     <>
       <UpperPanes
         t={t}
-        picture={<div class="picture">{picture}</div>}
+        picture={<div class={css.picture}>{picture}</div>}
         timeBar={
           <TimeBar t={t} neverRests>
             <ShareLab t={t} />
@@ -56,7 +58,7 @@ function Parts({ hosts, words, first, picture }: Props): JSX.Element {
       <Caption words={words} first={first} />
       <Terminals t={t}>
         <Tip t={t} />
-        <div class="try needs-js">
+        <div class={`${css.tryThese} needs-js`}>
           <span class="faint">{words.suggestions}</span>
           {suggestions.map((command) => (
             <button type="button" key={command} class="btn s" data-run={command} data-host={hosts[0]!.name}>
@@ -78,7 +80,7 @@ function openTerminal(layout: LabPage['layout']): void {
   requestAnimationFrame(() => {
     // On a phone, that leaves the most room for the map above it.
     const block = matchMedia('(max-width: 900px)').matches ? 'end' : 'nearest';
-    shownFrame()?.closest('.lower')?.scrollIntoView({ block });
+    shownFrame()?.closest(`.${workCss.lower}`)?.scrollIntoView({ block });
     typeOn();
   });
 }
@@ -93,7 +95,7 @@ function Caption({ words, first }: Pick<Props, 'words' | 'first'>): JSX.Element 
   const hasTerminal = layout.phoneView.value === 'lab';
   const { isPaused } = lab.time;
   return (
-    <div class="caption">
+    <div class={css.caption}>
       <p aria-live="polite">
         <RichText text={fill(words.scenes[name], { host })} />
       </p>
@@ -108,7 +110,7 @@ function Caption({ words, first }: Pick<Props, 'words' | 'first'>): JSX.Element 
       </button>
       <button
         type="button"
-        class="btn quiet needs-js opens-terminal"
+        class={`btn quiet needs-js ${css.opensTerminal}`}
         aria-expanded={hasTerminal}
         onClick={() => (hasTerminal ? layout.showView('text') : openTerminal(layout))}
       >

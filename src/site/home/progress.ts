@@ -4,6 +4,9 @@ import { lastLessonKey } from '../../client/storage/progress-store.ts';
 import { inCourse } from '../../ui/storage/course-storage.ts';
 import { localStore } from '../../ui/storage/safe-store.ts';
 import { isOnRoute } from '../compose-route/remembered.ts';
+import * as css from './course-path.module.css';
+import * as frontPageCss from '../../ui/layout/front-page.module.css';
+import * as stepBarsCss from '../../ui/lesson/steps/step-bars.module.css';
 
 const linkOf = (id: string): HTMLAnchorElement => document.querySelector(`a[data-id="${CSS.escape(id)}"]`)!;
 
@@ -20,16 +23,19 @@ function statesIn(part: Element): (LessonState & { role: string })[] {
 
 /** Marks finished and started lessons, shows how far the learner is, and lets the first button continue from there. */
 export function showProgress(): void {
-  const words = document.querySelector<HTMLElement>('.course')!.dataset;
-  const lessons = [...document.querySelectorAll('.course .part')].flatMap(statesIn);
+  const words = document.querySelector<HTMLElement>(`.${css.course}`)!.dataset;
+  const lessons = [...document.querySelectorAll(`.${css.course} .${frontPageCss.part}`)].flatMap(statesIn);
   for (const lesson of lessons) {
     const link = linkOf(lesson.id);
     link.removeAttribute('aria-current');
-    link.querySelector('.sx')!.textContent = '';
+    link.querySelector(`.${frontPageCss.sx}`)!.textContent = '';
     if (!lesson.states) continue;
     const state = isDone(lesson) ? 'done' : 'begun';
-    link.className = state;
-    link.querySelector('.sx')!.textContent = fill(words[state]!, { done: solvedIn(lesson), all: lesson.steps.length });
+    link.className = isDone(lesson) ? `${frontPageCss.done} ${stepBarsCss.done}` : frontPageCss.begun;
+    link.querySelector(`.${frontPageCss.sx}`)!.textContent = fill(words[state]!, {
+      done: solvedIn(lesson),
+      all: lesson.steps.length,
+    });
   }
   if (lessons.every(({ states }) => !states)) return;
   document.querySelector('[data-primer]')?.remove();
@@ -50,7 +56,7 @@ export function showProgress(): void {
     const link = linkOf(next.id);
     const label = `${next.begun ? 'resume' : 'begin'}${link.dataset['role'] === 'project' ? 'Project' : ''}`;
     link.setAttribute('aria-current', 'step');
-    link.querySelector('.sx')!.textContent ||= words['here']!;
+    link.querySelector(`.${frontPageCss.sx}`)!.textContent ||= words['here']!;
     // A page opens where the learner was, unless the address names one.
     button.href =
       link.href + (next.skipped ? `#${lessons.find(({ id }) => id === next.id)!.steps[next.step - 1]!}` : '');
@@ -72,6 +78,7 @@ function showHowFar(lessons: readonly LessonState[], projects: readonly LessonSt
   const passed = projects.filter(isDone).length;
   const ofProjects = passed > 0 ? `${fill(box.dataset['projects']!, { done: passed, all: projects.length })} · ` : '';
   box.querySelector('p')!.textContent = ofProjects + fill(text!, { done, all: lessons.length });
-  for (const [i, mark] of [...box.querySelectorAll('i')].entries()) mark.className = isDone(lessons[i]!) ? 'done' : '';
+  for (const [i, mark] of [...box.querySelectorAll('i')].entries())
+    mark.className = isDone(lessons[i]!) ? `${frontPageCss.done} ${stepBarsCss.done}` : '';
   box.hidden = false;
 }

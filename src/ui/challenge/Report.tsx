@@ -11,6 +11,8 @@ import { fill, type Locale } from '../words/index.ts';
 import { CommandWords } from '../controls/CommandWords.tsx';
 import { Icon } from '../controls/icons.tsx';
 import { richText } from '../controls/RichText.tsx';
+import * as boxCss from '../controls/box.module.css';
+import * as css from './challenge-text.module.css';
 
 /** How a challenge was solved: the time, the commands, the cause, and the ways that lead to the same result. */
 export function Report({ locale }: { locale: Locale }): JSX.Element | null {
@@ -20,14 +22,16 @@ export function Report({ locale }: { locale: Locale }): JSX.Element | null {
   const w = challengeWords[locale];
   const { took, commands = [] } = result.value ?? {};
   return (
-    <section class="box">
+    <section class={boxCss.box}>
       <header>
         <Icon name="check" />
         <span>{w.solved}</span>
         <span class="grow" />
-        {took !== undefined && <span class="num aside">{fill(w.took, { time: inMinutes(took, w.minutes) })}</span>}
+        {took !== undefined && (
+          <span class={`num ${boxCss.aside}`}>{fill(w.took, { time: inMinutes(took, w.minutes) })}</span>
+        )}
       </header>
-      <div class="in report">
+      <div class={`${boxCss.inside} ${css.report}`}>
         <h3>{w.cause}</h3>
         <p>{richText(now.why[locale])}</p>
         {result.value && (

@@ -10,6 +10,9 @@ import { Label } from '../lab/map/shapes/Label.tsx';
 import { paintOf, Pieces, placeOf, timeAt } from './Pieces.tsx';
 import { usePointer } from '../lab/map/use-pointer.ts';
 import { connectPopover } from '../lab/map/shapes/ThingButton.tsx';
+import * as css from './chart.module.css';
+import * as moreMenuCss from '../controls/more-menu.module.css';
+import * as workloadMarksCss from '../lab/map/shapes/workload-marks.module.css';
 
 interface Props {
   item: ChartItem;
@@ -25,11 +28,11 @@ export function ChartItemView({ item, chart, controls: { targets, show, showMome
   const pointer = usePointer(item.thing);
   const pressedAt = useRef(span.from);
   return (
-    <div class="chart-item" style={{ ...placeOf(chart, span.from, span.until), ...paintOf(colour) }}>
+    <div class={css.chartItem} style={{ ...placeOf(chart, span.from, span.until), ...paintOf(colour) }}>
       <button
         type="button"
         ref={connectPopover}
-        class={hasFailed ? 'has-failed' : undefined}
+        class={hasFailed ? css.hasFailed : undefined}
         aria-label={[title, ...lines.map(({ text }) => text)].map((text) => partsOf(text).join('')).join('. ')}
         aria-expanded={isOpen}
         onClick={({ detail, currentTarget, clientX }) =>
@@ -41,9 +44,9 @@ export function ChartItemView({ item, chart, controls: { targets, show, showMome
       >
         <Pieces pieces={pieces} within={span} />
       </button>
-      <Popover class="menu-panel" isOpen={isOpen} onToggle={setOpen}>
+      <Popover class={moreMenuCss.menuPanel} isOpen={isOpen} onToggle={setOpen}>
         <section
-          class="workload-details"
+          class={workloadMarksCss.workloadDetails}
           role="group"
           aria-label={partsOf(title).join('')}
           onClickCapture={closeAfterChoice}
@@ -53,7 +56,7 @@ export function ChartItemView({ item, chart, controls: { targets, show, showMome
             {question && <WhyButton {...question} isExpected />}
           </p>
           {lines.map((line, i) => (
-            <p key={i} class="chart-line">
+            <p key={i} class={css.chartLine}>
               <Label text={line.text} />
               {line.question && <WhyButton {...line.question} isExpected />}
             </p>

@@ -1,6 +1,7 @@
 import type { JSX } from 'preact';
 import type { Micros } from '../../client/phase.ts';
 import type { Piece } from './chart.ts';
+import * as css from './chart.module.css';
 
 type Span = Pick<Piece, 'from' | 'until'>;
 
@@ -26,7 +27,7 @@ export const Pieces = ({ pieces, within }: { pieces: readonly Piece[]; within: S
     {pieces.map(({ from, until, look, labels = [], level, isThin }, i) => (
       <span
         key={i}
-        class={isThin ? 'piece thin' : 'piece'}
+        class={isThin ? `${css.piece} ${css.thin}` : css.piece}
         data-look={look}
         style={{ ...placeOf(within, from, until), '--level': level }}
         aria-hidden="true"

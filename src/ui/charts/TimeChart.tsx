@@ -4,6 +4,7 @@ import { Label } from '../lab/map/shapes/Label.tsx';
 import type { Chart, ChartControls, ChartMark, ChartRow } from './chart.ts';
 import { ChartItemView } from './ChartItemView.tsx';
 import { paintOf, Pieces, placeOf, timeAt } from './Pieces.tsx';
+import * as css from './chart.module.css';
 
 /** The label of the present hides the ticks that are this close, as a share of the axis. */
 const nowWidth = 0.09;
@@ -24,9 +25,9 @@ export function TimeChart({ chart, controls }: Props): JSX.Element {
   const isCovered = ({ at }: ChartMark): boolean =>
     now !== undefined && Math.abs(at - now.at) < nowWidth * (until - from);
   return (
-    <div class="chart" style={{ '--rows': rows.length }} aria-busy={controls?.asked !== undefined}>
-      <div class="chart-row chart-marks">
-        <div class="chart-track">
+    <div class={css.chart} style={{ '--rows': rows.length }} aria-busy={controls?.asked !== undefined}>
+      <div class={`${css.chartRow} ${css.chartMarks}`}>
+        <div class={css.chartTrack}>
           {marks.map((mark, i) => (
             <Moment
               key={i}
@@ -40,8 +41,8 @@ export function TimeChart({ chart, controls }: Props): JSX.Element {
       {rows.map((row) => (
         <Row key={row.id} {...{ row, chart, controls }} />
       ))}
-      <div class="chart-row chart-axis">
-        <div class="chart-track">
+      <div class={`${css.chartRow} ${css.chartAxis}`}>
+        <div class={css.chartTrack}>
           {ticks.map((tick, i) => (
             <Moment
               key={i}
@@ -54,21 +55,21 @@ export function TimeChart({ chart, controls }: Props): JSX.Element {
         </div>
       </div>
       {legend && (
-        <p class="chart-legend" aria-hidden="true">
+        <p class={css.chartLegend} aria-hidden="true">
           {legend.map(({ look, icon, text, colour }) => (
             <span key={text} style={paintOf(colour)}>
-              {look && <i class="piece" data-look={look} />}
+              {look && <i class={css.piece} data-look={look} />}
               {icon}
               <span data-label={text} />
             </span>
           ))}
         </p>
       )}
-      <div class="chart-lines" aria-hidden="true">
-        {ticks.map(({ at }) => line('tick', at))}
-        {marks.map(({ at, isFault, icon }) => !icon && line(isFault ? 'mark fault' : 'mark', at))}
-        {controls?.asked !== undefined && line('asked', controls.asked)}
-        {now && line('now', now.at, now.text)}
+      <div class={css.chartLines} aria-hidden="true">
+        {ticks.map(({ at }) => line(css.tick, at))}
+        {marks.map(({ at, isFault, icon }) => !icon && line(isFault ? css.fault : '', at))}
+        {controls?.asked !== undefined && line(css.asked, controls.asked)}
+        {now && line(css.now, now.at, now.text)}
       </div>
     </div>
   );
@@ -85,11 +86,11 @@ function Moment(props: PartProps & { mark: ChartMark; id: string; end: Micros })
   const { at, text, description, isFault, icon } = mark;
   if (icon)
     return (
-      <span class="chart-icon" style={{ left: placeOf(chart, at, at).left }} title={description}>
+      <span class={css.chartIcon} style={{ left: placeOf(chart, at, at).left }} title={description}>
         {icon}
       </span>
     );
-  const look = { class: isFault ? 'chart-moment fault' : 'chart-moment', style: placeOf(chart, at, end) };
+  const look = { class: isFault ? `${css.chartMoment} ${css.fault}` : css.chartMoment, style: placeOf(chart, at, end) };
   const label = <span data-label={text} />;
   if (!controls || at > (chart.present?.at ?? Infinity))
     return (
@@ -114,14 +115,14 @@ function Row({ row, chart, controls }: PartProps & { row: ChartRow }): JSX.Eleme
   const { id, name, isContinued, isSpacer, summary, scale, note, colour, pieces = [], items } = row;
   return (
     <div
-      class="chart-row"
+      class={css.chartRow}
       role="group"
       aria-label={name.replaceAll('`', '')}
       aria-hidden={isSpacer}
       data-row={id}
       style={paintOf(colour)}
     >
-      <span class={scale ? 'chart-scale' : 'chart-name'} aria-hidden="true">
+      <span class={scale ? css.chartScale : css.chartName} aria-hidden="true">
         {scale?.map((value) => (
           <span key={value} data-label={value} />
         ))}
@@ -129,14 +130,14 @@ function Row({ row, chart, controls }: PartProps & { row: ChartRow }): JSX.Eleme
       </span>
       {/* oxlint-disable-next-line jsx-a11y/no-static-element-interactions, jsx-a11y/click-events-have-key-events -- Keyboards use the marks and the ticks. */}
       <div
-        class={controls ? 'chart-track pressable' : 'chart-track'}
+        class={controls ? `${css.chartTrack} ${css.pressable}` : css.chartTrack}
         onClick={({ target, currentTarget, clientX }) =>
           target === currentTarget && controls?.show(timeAt(chart, currentTarget, clientX))
         }
       >
         {summary && <span class="vh">{summary}</span>}
         <Pieces pieces={pieces} within={chart} />
-        {note && <b class="chart-note">{note}</b>}
+        {note && <b class={css.chartNote}>{note}</b>}
         {controls && items.map((item) => <ChartItemView key={item.id} {...{ item, chart, controls }} />)}
       </div>
     </div>

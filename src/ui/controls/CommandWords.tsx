@@ -1,4 +1,5 @@
 import type { JSX } from 'preact';
+import * as css from './command-words.module.css';
 
 /** The number of characters that fit on a line of the narrowest text. */
 const shortestLine = 28;
@@ -22,12 +23,12 @@ interface Props {
 export function CommandWords({ line, splitsValues = false }: Props): JSX.Element {
   const draw = (text: string): JSX.Element | string => {
     if (text.trim() === '') return text;
-    if (isLong(text) && text.includes(' ')) return <span class="pair">{text.split(/( )/).map(draw)}</span>;
+    if (isLong(text) && text.includes(' ')) return <span class={css.pair}>{text.split(/( )/).map(draw)}</span>;
     const parts = splitsValues && isLong(text) ? partsOf(text) : [text];
     return parts.length === 1 ? (
       drawWord(text)
     ) : (
-      <span class="parts">{parts.flatMap((part, i) => [i > 0 && <wbr key={i} />, drawWord(part)])}</span>
+      <span class={css.parts}>{parts.flatMap((part, i) => [i > 0 && <wbr key={i} />, drawWord(part)])}</span>
     );
   };
   return <>{pieces(line).map(draw)}</>;

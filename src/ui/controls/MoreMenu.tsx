@@ -2,6 +2,7 @@ import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { ComponentChildren, JSX, TargetedMouseEvent } from 'preact';
 import { Icon } from './icons.tsx';
 import { Popover } from './Popover.tsx';
+import * as css from './more-menu.module.css';
 
 interface Props {
   /** Unique in the page. Generated IDs wouldn't be, because each island counts from the start. */
@@ -25,7 +26,7 @@ export function MoreMenu({ id, label, button: own, children }: Props): JSX.Eleme
   // Without its script the menu would open empty, and the press that EarlyClicks.astro repeats would close it again.
   useLayoutEffect(() => button.current!.setAttribute('popovertarget', id), [id]);
   return (
-    <span class="more-menu needs-js">
+    <span class={`${css.moreMenu} needs-js`}>
       <button
         ref={button}
         type="button"
@@ -36,7 +37,7 @@ export function MoreMenu({ id, label, button: own, children }: Props): JSX.Eleme
       >
         {own?.content ?? <Icon name="more" />}
       </button>
-      <Popover id={id} class="menu-panel" isOpen={isOpen} onToggle={setOpen}>
+      <Popover id={id} class={css.menuPanel} isOpen={isOpen} onToggle={setOpen}>
         <div role="group" aria-label={label} onClickCapture={closeAfterChoice}>
           {children}
         </div>

@@ -2,6 +2,7 @@ import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Locale } from '../words/index.ts';
 import { commonWords } from '../words/sections/common.ts';
+import * as css from './progress.module.css';
 
 interface Props {
   locale: Locale;
@@ -26,7 +27,7 @@ export function Progress({ locale, label, share, onCancel }: Props): JSX.Element
     };
   }, []);
   return (
-    <div class="work-progress" ref={element}>
+    <div class={css.workProgress} ref={element}>
       <progress key={share === undefined} aria-label={label} {...(share !== undefined && { value: share })} />
       {share !== undefined && (
         <span class="num" aria-hidden="true">

@@ -1,6 +1,7 @@
 import { useCallback, useEffect, useState } from 'preact/hooks';
 import type { JSX, TargetedPointerEvent } from 'preact';
 import { removePreference, savePreference, preference } from '../storage/preferences.ts';
+import * as css from './splitter.module.css';
 
 /** Pixels by which an arrow key moves the splitter. */
 const step = 16;
@@ -72,7 +73,7 @@ export function Splitter(props: {
   };
   return (
     <div
-      class={`splitter ${vertical ? 'v' : 'h'} needs-js`}
+      class={`${css.splitter} ${vertical ? css.v : css.h} needs-js`}
       role="separator"
       tabIndex={0}
       aria-orientation={orientation}

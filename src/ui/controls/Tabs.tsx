@@ -3,6 +3,7 @@ import type { JSX, TargetedKeyboardEvent } from 'preact';
 import type { Control } from '../../lessons/model/controls.ts';
 import { Icon, type IconName } from './icons.tsx';
 import { ShortName } from '../lab/map/ShortName.tsx';
+import * as css from './tabs.module.css';
 
 interface Tab {
   id: string;
@@ -55,7 +56,7 @@ export function Tabs(props: {
   };
   return (
     <>
-      <div class="tl" ref={row} role="tablist" aria-label={label} onKeyDown={onKeyDown}>
+      <div class={css.tl} ref={row} role="tablist" aria-label={label} onKeyDown={onKeyDown}>
         {tabs.map((tab) => (
           <button
             type="button"
@@ -86,7 +87,7 @@ export function Tabs(props: {
       </div>
       {overflows && menuLabel !== undefined && (
         <select
-          class="all-tabs"
+          class={css.allTabs}
           aria-label={menuLabel}
           title={menuLabel}
           value={selected}

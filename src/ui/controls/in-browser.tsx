@@ -2,6 +2,7 @@ import { useEffect, useState } from 'preact/hooks';
 import type { ComponentType, JSX } from 'preact';
 import type { Locale } from '../words/index.ts';
 import { commonWords } from '../words/sections/common.ts';
+import * as css from './lazy.module.css';
 
 /**
  * A component that is rendered in the browser only. Hydrating a prerendered form would lose what the visitor has
@@ -11,6 +12,6 @@ export function inBrowser<P extends { locale: Locale }>(Component: ComponentType
   return function InBrowser(props) {
     const [here, setHere] = useState(false);
     useEffect(() => setHere(true), []);
-    return here ? <Component {...props} /> : <p class="none">{commonWords[props.locale].loading}</p>;
+    return here ? <Component {...props} /> : <p class={css.none}>{commonWords[props.locale].loading}</p>;
   };
 }

@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { ComponentType, JSX } from 'preact';
+import * as css from './lazy.module.css';
 
 /** Milliseconds before a part that could not be loaded is tried again: at first, and at most. */
 const [firstPause, longestPause] = [2000, 30_000];
@@ -76,6 +77,6 @@ export function lazy<P extends { t: { loading: string; failed: string } }>(
       const Loaded = loaded;
       return <Loaded {...props} />;
     }
-    return <p class="none loading-part">{state === 'failed' ? props.t.failed : props.t.loading}</p>;
+    return <p class={`${css.none} ${css.loadingPart}`}>{state === 'failed' ? props.t.failed : props.t.loading}</p>;
   };
 }

@@ -1,4 +1,5 @@
 import type { ComponentChildren, JSX } from 'preact';
+import * as css from './status.module.css';
 
 const hexagon = 'M3.5 1.7h5L11 6l-2.5 4.3h-5L1 6z';
 const crown = 'M2.2 9.2V4.7l2 1.7L6 3.3l1.8 3.1 2-1.7v4.5z';
@@ -71,6 +72,27 @@ export type GlyphName = keyof typeof glyphs;
 
 export const isGlyphName = (name: string): name is GlyphName => Object.hasOwn(glyphs, name);
 
+const colors: Readonly<Partial<Record<string, string>>> = {
+  running: css.stRunning,
+  complete: css.stComplete,
+  ready: css.stReady,
+  starting: css.stStarting,
+  pending: css.stPending,
+  failed: css.stFailed,
+  rejected: css.stRejected,
+  down: css.stDown,
+  stopping: css.stStopping,
+  shutdown: css.stShutdown,
+  drain: css.stDrain,
+  pause: css.stPause,
+  unknown: css.stUnknown,
+  locked: css.stLocked,
+  orphaned: css.stOrphaned,
+};
+
+/** The class that gives an element a state's color. */
+export const statusColor = (glyph: string): string => colors[glyph] ?? '';
+
 export function Glyph({ name }: { name: GlyphName }): JSX.Element {
   return (
     <svg width="12" height="12" viewBox="0 0 12 12" aria-hidden="true">
@@ -82,9 +104,9 @@ export function Glyph({ name }: { name: GlyphName }): JSX.Element {
 /** A state, as a shape and a word. */
 export function Status({ glyph, word }: { glyph: GlyphName; word: string }): JSX.Element {
   return (
-    <span class={`st st-${glyph}`}>
+    <span class={`${css.st} ${statusColor(glyph)}`}>
       <Glyph name={glyph} />
-      <span class="word">{word}</span>
+      <span>{word}</span>
     </span>
   );
 }
@@ -110,7 +132,7 @@ export function Hex({ colour, label, look = 'new', failed = false, isDone = fals
   const text = look === 'unknown' ? '?' : !isDone && label;
   return (
     <svg
-      class="hexg"
+      class={css.hexg}
       viewBox="0 0 32 28"
       aria-hidden="true"
       data-look={look}
@@ -118,14 +140,14 @@ export function Hex({ colour, label, look = 'new', failed = false, isDone = fals
       style={colour === undefined ? undefined : { '--own': `var(--svc-${colour})` }}
     >
       <polygon points={colour === undefined ? square : cell} />
-      {colour === undefined && look !== 'unknown' && <path class="ribs" d="M11 8.5v11M16 8.5v11M21 8.5v11" />}
-      {look === 'old' && <path class="hatch" d={hatch} />}
+      {colour === undefined && look !== 'unknown' && <path class={css.ribs} d="M11 8.5v11M16 8.5v11M21 8.5v11" />}
+      {look === 'old' && <path class={css.hatch} d={hatch} />}
       {text && (
-        <text x="16" y="14" dy=".36em" class={text.length > 2 ? 'long' : undefined}>
+        <text x="16" y="14" dy=".36em" class={text.length > 2 ? css.long : undefined}>
           {text}
         </text>
       )}
-      {isDone && <path class="tick" d="m10.5 14.2 4 4 7.5-8.4" />}
+      {isDone && <path class={css.tick} d="m10.5 14.2 4 4 7.5-8.4" />}
       {failed && (
         <g transform="translate(20 15)" style={{ color: 'var(--st-failed)' }}>
           <circle cx="6" cy="6" r="7.4" fill="var(--surface)" />

@@ -7,6 +7,7 @@ import { LabContext } from '../lab/context.tsx';
 import type { LabPage } from '../lab/lab-page.ts';
 import { LabGate } from '../sharing/LabGate.tsx';
 import { embedWords } from '../words/sections/embed.ts';
+import * as css from './header-controls.module.css';
 
 interface Props {
   page: LabPage;
@@ -49,7 +50,7 @@ function Address(props: Omit<Props, 'page' | 'onClose'> & { label: string; tooLa
   if (made?.of !== moment) return null;
   if (made.address === undefined) return <p role="alert">{tooLarge}</p>;
   return (
-    <div class="lab-address">
+    <div class={css.labAddress}>
       <p>{text}</p>
       <input ref={field} readOnly value={made.address} aria-label={label} />
     </div>

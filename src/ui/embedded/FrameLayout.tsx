@@ -6,6 +6,7 @@ import { openFullSize } from './full-size.ts';
 import { ExpandButton } from './header-controls.tsx';
 import { Header } from './Header.tsx';
 import { isPackaged, isStoredByPage } from './packaged.ts';
+import * as noticeCss from '../lab/terminal/notices/notice.module.css';
 
 interface Props {
   title: string;
@@ -34,7 +35,7 @@ export function FrameLayout({ title, isDraft = false, source, steps, children }:
       </Header>
       {/* The browser's own menus can still open the frame, or a link within it, in a new tab. */}
       {isPackaged() && parent === self && (
-        <p class="notice">
+        <p class={noticeCss.notice}>
           <mark>{scormWords[page.locale].unrecorded}</mark>
         </p>
       )}

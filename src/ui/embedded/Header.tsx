@@ -1,6 +1,7 @@
 import type { ComponentChildren, JSX } from 'preact';
 import { Icon, Logo } from '../controls/icons.tsx';
 import type { EmbedWords } from '../words/sections/embed.ts';
+import * as css from './frame.module.css';
 
 /** The top line of a frame. It does not change when the lab starts. */
 export function Header(props: {
@@ -13,7 +14,7 @@ export function Header(props: {
 }): JSX.Element {
   const { title, w, hidesLink, onFullSize, children } = props;
   return (
-    <div class="frame-top">
+    <div class={css.frameTop}>
       <Logo />
       <b class="clip grow" id="title">
         {title}
@@ -29,7 +30,7 @@ export function Header(props: {
         title={w.fullSize}
       >
         <Icon name="browser" size={14} />
-        <span class="wide">{w.fullSize}</span>
+        <span class={css.wide}>{w.fullSize}</span>
       </a>
     </div>
   );

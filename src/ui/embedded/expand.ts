@@ -1,6 +1,9 @@
 import { canEnlarge, enlarge } from './enlarge.ts';
 import type { LabEvent } from './messages.ts';
 import { isPackaged } from './packaged.ts';
+import * as browserCss from '../lab/browser/browser.module.css';
+import * as terminalCss from '../lab/terminal/terminal.module.css';
+import * as timelineCss from '../lab/time/timeline.module.css';
 
 /** Makes the frame large, and returns a function that undoes it. */
 type Expand = (onEnd: () => void) => () => void;
@@ -44,8 +47,9 @@ export function startExpanding(tell: (event: LabEvent) => void): void {
   });
   const onKeyDown = ({ key, target }: KeyboardEvent): void => {
     const hasOwnEscape =
-      (target as Element).closest('.screen, .editor, .scrub, [role=dialog], [aria-expanded=true]') ??
-      document.querySelector(':popover-open, dialog[open]');
+      (target as Element).closest(
+        `.${terminalCss.screen}, .${browserCss.editor}, .${timelineCss.scrub}, [role=dialog], [aria-expanded=true]`,
+      ) ?? document.querySelector(':popover-open, dialog[open]');
     if (key === 'Escape' && !hasOwnEscape) collapse?.();
     // The page's own controls are covered, so the focus must not get there unseen.
     if (key === 'Tab') setTimeout(() => document.hasFocus() || collapse?.(), 100);

@@ -2,6 +2,7 @@ import type { JSX } from 'preact';
 import { Icon } from '../controls/icons.tsx';
 import { fill } from '../words/index.ts';
 import type { EmbedWords } from '../words/sections/embed.ts';
+import * as css from './header-controls.module.css';
 
 /* The buttons in a frame's header. They also work as static HTML, before the lab starts. */
 
@@ -29,7 +30,7 @@ export function StepChoice({ at, all, w, onMove }: Props): JSX.Element | null {
     </button>
   );
   return (
-    <div class="step-choice">
+    <div class={css.stepChoice}>
       {button(-1, w.previous)}
       <span class="num nowrap" aria-live="polite">
         {fill(w.stepOf, { n: at + 1, all })}
@@ -45,7 +46,7 @@ export const ExpandButton = ({ w }: { w: EmbedWords }): JSX.Element => (
     {(['expand', 'collapse', 'fullScreen', 'exitFullScreen'] as const).map((label, i) => (
       <span key={label} class="row" data-label={label} title={w[label]}>
         <Icon name={i % 2 === 0 ? 'expand' : 'cross'} size={14} />
-        <span class="word">{w[label]}</span>
+        <span class={css.word}>{w[label]}</span>
       </span>
     ))}
   </button>

@@ -3,6 +3,7 @@ import { CommandWords } from '../controls/CommandWords.tsx';
 import { fill } from '../words/index.ts';
 import { experimentWords } from '../words/sections/experiment.ts';
 import type { ExperimentState } from './experiment-state.ts';
+import * as css from './experiment.module.css';
 
 /** The commands and faults of the chosen combination. Those that the player has yet to reach are dimmed. */
 export function Actions({ state }: { state: ExperimentState }): JSX.Element {
@@ -11,7 +12,7 @@ export function Actions({ state }: { state: ExperimentState }): JSX.Element {
   const reached = playing ? playing.player.at - playing.run.origin : Infinity;
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- It may scroll, so the keyboard must reach it.
-    <ol class="experiment-actions" aria-label={w.commands} tabIndex={0}>
+    <ol class={css.experimentActions} data-terminal-colours aria-label={w.commands} tabIndex={0}>
       {state.combination.actions.map(({ pieces, isCommand, isInFile, host, after, error }, i) => {
         const notes = [after === undefined && !isInFile && w.before, host && fill(w.on, { host })]
           .filter(Boolean)

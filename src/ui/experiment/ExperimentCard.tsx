@@ -5,6 +5,8 @@ import type { Locale } from '../words/index.ts';
 import { experimentWords } from '../words/sections/experiment.ts';
 import { Paragraphs } from './Paragraphs.tsx';
 import { ResultTable, type TabledExperiment } from './ResultTable.tsx';
+import * as boxCss from '../controls/box.module.css';
+import * as css from './card.module.css';
 
 /** What a text needs of a recorded experiment, in one language. */
 export interface CardData {
@@ -30,7 +32,7 @@ export function ExperimentCard({ node, data, locale, hasLab }: Props): JSX.Eleme
   const { title, question, answer, choices } = node;
   const html = { __html: data?.still ?? '' };
   return (
-    <div class="box experiment-card">
+    <div class={`${boxCss.box} ${css.experimentCard}`}>
       <header>
         <Icon name="chart" />
         <span>
@@ -38,10 +40,10 @@ export function ExperimentCard({ node, data, locale, hasLab }: Props): JSX.Eleme
           {title}
         </span>
       </header>
-      <div class="in">
+      <div class={boxCss.inside}>
         <Paragraphs text={question} />
         {data ? (
-          <p class="experiment-start needs-js">
+          <p class={`${css.experimentStart} needs-js`}>
             <a class="btn primary" href={data.href} target="_blank" data-experiment={title} data-close={w.backToLab}>
               <Icon name="play" size={14} />
               {choices.length > 0 ? w.open : w.openFigure}
@@ -52,7 +54,7 @@ export function ExperimentCard({ node, data, locale, hasLab }: Props): JSX.Eleme
           <p class="mute">{w.notBuilt}</p>
         )}
         {data && (
-          <div class="still">
+          <div class={css.still} data-still>
             {/* Beside a lab, a second cluster in the document would get in the way of the lab's own. */}
             {hasLab ? <noscript dangerouslySetInnerHTML={html} /> : <div dangerouslySetInnerHTML={html} />}
             <ResultTable experiment={data.table} locale={locale} />
@@ -72,7 +74,7 @@ export const ExperimentAnswer = ({
   locale: Locale;
 }): JSX.Element | null =>
   answer ? (
-    <details class="experiment-answer">
+    <details class={css.experimentAnswer}>
       <summary>{experimentWords[locale].answer}</summary>
       <Paragraphs text={answer} />
     </details>

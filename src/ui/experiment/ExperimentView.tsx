@@ -7,6 +7,8 @@ import { experimentWords } from '../words/sections/experiment.ts';
 import { Actions } from './Actions.tsx';
 import type { ExperimentState } from './experiment-state.ts';
 import { Results } from './Results.tsx';
+import * as css from './experiment.module.css';
+import * as lazyCss from '../controls/lazy.module.css';
 
 interface Props {
   state: ExperimentState;
@@ -18,13 +20,13 @@ export function ExperimentView({ state }: Props): JSX.Element {
   const w = experimentWords[locale];
   const retry = state.retry.value;
   return (
-    <div class="experiment">
-      <div class="experiment-top">
+    <div class={css.experiment}>
+      <div class={css.experimentTop}>
         {experiment.choices.length > 0 && <Choices state={state} />}
         {experiment.results.length > 0 && <Results state={state} />}
       </div>
       {retry && (
-        <p class="experiment-problem" role="alert">
+        <p class={css.experimentProblem} role="alert">
           {w.notLoaded}
           <button type="button" class="btn s" onClick={retry}>
             {w.retry}
@@ -40,7 +42,7 @@ export function ExperimentView({ state }: Props): JSX.Element {
 function Choices({ state }: Props): JSX.Element {
   const { experiment, combination } = state;
   return (
-    <div class="experiment-choices">
+    <div class={css.experimentChoices}>
       {experiment.choices.map(({ id, label, options }, i) => (
         <fieldset key={id}>
           <legend>{richText(label)}</legend>
@@ -72,7 +74,7 @@ function Picture({ state }: Props): JSX.Element {
   useEffect(() => (isShowingMoment ? state.prepareMoments() : undefined), [state, isShowingMoment]);
   const isBusy = state.isTakingOver.value;
   return (
-    <div class="experiment-picture" aria-busy={playing?.index !== state.index.value}>
+    <div class={css.experimentPicture} aria-busy={playing?.index !== state.index.value}>
       {playing ? (
         <PlayerView
           player={playing.player}
@@ -94,7 +96,7 @@ function Picture({ state }: Props): JSX.Element {
           </button>
         </PlayerView>
       ) : (
-        !state.retry.value && <p class="none">{w.loading}</p>
+        !state.retry.value && <p class={lazyCss.none}>{w.loading}</p>
       )}
     </div>
   );

@@ -2,6 +2,7 @@ import type { JSX } from 'preact';
 import { richText } from '../controls/RichText.tsx';
 import type { Locale } from '../words/index.ts';
 import { resultText, type ShownExperiment } from './shown-experiment.ts';
+import * as lessonTextCss from '../lesson/text/lesson-text.module.css';
 
 export type TabledExperiment = Pick<ShownExperiment, 'choices' | 'results' | 'length'> & {
   readonly combinations: readonly Pick<ShownExperiment['combinations'][number], 'options' | 'results'>[];
@@ -19,7 +20,7 @@ export function ResultTable({
   if (results.length === 0) return null;
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- It may scroll, so the keyboard must reach it.
-    <div class="table-frame" role="group" tabIndex={0}>
+    <div class={lessonTextCss.tableFrame} role="group" tabIndex={0}>
       <table>
         <thead>
           <tr>

@@ -8,6 +8,7 @@ import { experimentWords } from '../words/sections/experiment.ts';
 import type { ExperimentState } from './experiment-state.ts';
 import { ResultTable } from './ResultTable.tsx';
 import { resultText, type ShownExperiment } from './shown-experiment.ts';
+import * as css from './experiment.module.css';
 
 const isBad = ({ kind, value }: Measurement): boolean => (kind === 'failures' ? value > 0 : value === null);
 
@@ -38,14 +39,14 @@ export function Results({ state }: { state: ExperimentState }): JSX.Element {
   );
   const widths = widthsOf(experiment);
   return (
-    <div class="experiment-results" style={{ flexBasis: `${widths.reduce((sum, each) => sum + each, 10)}ch` }}>
+    <div class={css.experimentResults} style={{ flexBasis: `${widths.reduce((sum, each) => sum + each, 10)}ch` }}>
       <div role="status" aria-label={w.results} style={{ gridTemplateColumns: `${widths.join('fr ')}fr` }}>
         {combination.results.map((result, i) => {
           const before = previous?.results[i];
           return (
             <p key={i}>
-              <span class="result-name">{richText(experiment.results[i]!)}</span>{' '}
-              <b class={isBad(result) ? 'bad' : undefined} data-long={isLong(result) ? result.kind : undefined}>
+              <span class={css.resultName}>{richText(experiment.results[i]!)}</span>{' '}
+              <b class={isBad(result) ? css.bad : undefined} data-long={isLong(result) ? result.kind : undefined}>
                 {textOf(result)}
               </b>{' '}
               {count.all > 1 && <small>{before && comparison(result, before)}</small>}

@@ -1,5 +1,7 @@
 import { isGrowing } from '../embedded/growing.ts';
 import { placeQuery } from '../offline/protocol.ts';
+import * as css from './card.module.css';
+import * as workCss from '../lab/work.module.css';
 
 /* An experiment opens in a frame of its own, so that neither it nor its Take over can touch the page's lab. */
 
@@ -9,7 +11,7 @@ export const closeMessage = 'swarmbox:close-experiment';
 /** In pixels. Over a smaller lab, an experiment takes the whole window instead. */
 const leastRoom = { width: 560, height: 440 };
 
-const findDialog = (): HTMLDialogElement | null => document.querySelector('.experiment-dialog');
+const findDialog = (): HTMLDialogElement | null => document.querySelector(`.${css.experimentDialog}`);
 
 /**
  * Makes the buttons of the text's experiments work, and prints their stills. A closed experiment stays as the reader left
@@ -44,16 +46,16 @@ function discard(): void {
 }
 
 function showStills(): void {
-  if (document.querySelector('noscript + .experiment-still')) return;
-  for (const each of document.querySelectorAll('.experiment-card noscript'))
+  if (document.querySelector(`noscript + .${css.experimentStill}`)) return;
+  for (const each of document.querySelectorAll(`.${css.experimentCard} noscript`))
     each.insertAdjacentHTML('afterend', each.textContent);
 }
 
 function hideStills(): void {
-  for (const each of document.querySelectorAll('noscript + .experiment-still')) each.remove();
+  for (const each of document.querySelectorAll(`noscript + .${css.experimentStill}`)) each.remove();
 }
 
-const findLab = (): HTMLElement | null => document.querySelector('.lab');
+const findLab = (): HTMLElement | null => document.querySelector(`.${workCss.lab}`);
 
 function placeNow(): 'text' | 'lab' | 'window' {
   if (isGrowing()) return 'text';
@@ -72,12 +74,12 @@ function createDialog(link: HTMLAnchorElement): HTMLDialogElement {
   const button = Object.assign(document.createElement('button'), { className: 'btn s', textContent: label });
   const header = document.createElement('div');
   header.append(Object.assign(document.createElement('b'), { textContent: title }), button);
-  const dialog = Object.assign(document.createElement('dialog'), { className: 'experiment-dialog', ariaLabel: title });
+  const dialog = Object.assign(document.createElement('dialog'), { className: css.experimentDialog, ariaLabel: title });
   dialog.dataset['href'] = link.href;
   dialog.append(header, frame);
   button.addEventListener('click', () => dialog.close());
   dialog.addEventListener('keydown', ({ key }) => key === 'Escape' && dialog.close());
-  if (isGrowing()) link.closest('.experiment-card')!.after(dialog);
+  if (isGrowing()) link.closest(`.${css.experimentCard}`)!.after(dialog);
   else document.body.append(dialog);
   return dialog;
 }

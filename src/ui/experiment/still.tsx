@@ -7,6 +7,7 @@ import { PlayerPicture } from '../player/PlayerView.tsx';
 import { fill, type Locale } from '../words/index.ts';
 import { experimentWords } from '../words/sections/experiment.ts';
 import { optionsText, type ShownExperiment } from './shown-experiment.ts';
+import * as css from './card.module.css';
 
 /** The renderer has no `import()`. */
 const modules = import.meta.glob<{ draw: Diagram }>('../lab/diagrams/*/draw.ts', { eager: true });
@@ -18,7 +19,7 @@ export function stillOf(experiment: ShownExperiment, run: CombinationRun, locale
   const drawings = { [diagram]: modules[`../lab/diagrams/${diagram}/draw.ts`]!.draw };
   const options = optionsText(choices, combinations[0]!.options);
   return render(
-    <figure class="experiment-still">
+    <figure class={css.experimentStill}>
       <div inert>
         <PlayerPicture {...{ player, diagram, drawings, focus }} origin={run.origin} hasFixedAxis />
       </div>

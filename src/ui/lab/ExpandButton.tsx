@@ -3,6 +3,7 @@ import { Icon } from '../controls/icons.tsx';
 import { fill } from '../words/index.ts';
 import { useLab } from './context.tsx';
 import type { LabHalf } from './layout.ts';
+import * as smallToolbarCss from './time/small-toolbar.module.css';
 
 /** In a small window, lets one half of the lab take the other's room, of which only the row of tabs stays. */
 export function ExpandButton({ half }: { half: LabHalf }): JSX.Element {
@@ -11,7 +12,7 @@ export function ExpandButton({ half }: { half: LabHalf }): JSX.Element {
   return (
     <button
       type="button"
-      class="btn s icon quiet expand needs-js"
+      class={`btn s icon quiet ${smallToolbarCss.expand} needs-js`}
       aria-label={label}
       title={label}
       aria-pressed={layout.expanded.value === half}

@@ -3,6 +3,7 @@ import { useContext } from 'preact/hooks';
 import { Icon } from '../controls/icons.tsx';
 import { MoreMenu } from '../controls/MoreMenu.tsx';
 import type { Messages } from '../words/index.ts';
+import * as timeCss from './time/time.module.css';
 
 export const labMenuId = 'time-menu';
 
@@ -29,7 +30,7 @@ export function LabMenu({ t, children }: { t: Messages; children?: ComponentChil
 
 /** Takes the time bar's place in a lab without time controls. */
 export const MenuBar = ({ t, children }: { t: Messages; children?: ComponentChildren }): JSX.Element => (
-  <div class="time">
+  <div class={timeCss.time}>
     <span class="grow" />
     <LabMenu t={t}>{children}</LabMenu>
   </div>

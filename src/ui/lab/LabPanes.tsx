@@ -44,7 +44,7 @@ export function LabPanes({ t, height = usualHeight, tools, notices, suggestions,
   );
 }
 
-/** Tells small-lab.css which half is expanded. */
+/** Tells small-lab.module.css which half is expanded. */
 function useExpandedMark(): void {
   const half = useLab().layout.expanded.value;
   useLayoutEffect(() => {

@@ -3,6 +3,8 @@ import type { Messages } from '../words/index.ts';
 import { Icon, type IconName } from '../controls/icons.tsx';
 import type { PhoneView } from './layout.ts';
 import { useLab } from './context.tsx';
+import * as badgeCss from '../controls/badge.module.css';
+import * as phoneCss from '../layout/phone.module.css';
 
 const icons: Readonly<Record<PhoneView, IconName>> = { text: 'text', lab: 'terminal' };
 
@@ -13,7 +15,7 @@ const icons: Readonly<Record<PhoneView, IconName>> = { text: 'text', lab: 'termi
 export function PhoneBar({ t, textLabel = t.text }: { t: Messages; textLabel?: string }): JSX.Element {
   const { layout } = useLab();
   return (
-    <nav class="mbar needs-js" aria-label={t.views}>
+    <nav class={`${phoneCss.mbar} needs-js`} aria-label={t.views}>
       {(['text', 'lab'] as const).map((view) => (
         <button
           type="button"
@@ -24,7 +26,7 @@ export function PhoneBar({ t, textLabel = t.text }: { t: Messages; textLabel?: s
         >
           <Icon name={icons[view]} size={18} />
           <span>{view === 'text' ? textLabel : t.lab}</span>
-          {layout.unseen.value.has(view) && <span class="dot" role="img" aria-label={t.changed} />}
+          {layout.unseen.value.has(view) && <span class={badgeCss.dot} role="img" aria-label={t.changed} />}
         </button>
       ))}
     </nav>

@@ -12,6 +12,8 @@ import { commandLeft, useWayForward } from '../lesson/steps/way-forward.ts';
 import { hasDrills } from '../../lessons/model/drills.ts';
 import { DrillButton, isTesting } from '../project/DrillButton.tsx';
 import { useLab } from './context.tsx';
+import * as phoneStepCss from '../lesson/steps/phone-step.module.css';
+import * as stepBarsCss from '../lesson/steps/step-bars.module.css';
 
 /**
  * On a phone, the current step above the lab, in place of the dock below the text: its title with the first
@@ -36,15 +38,15 @@ export default function StickyStep({ t }: { t: Messages }): JSX.Element | null {
     continueReading(page);
   };
   return (
-    <section class={`sticky-step ${way && step.checks.length > 0 ? 'met' : ''}`}>
+    <section class={`${phoneStepCss.stickyStep} ${way && step.checks.length > 0 ? phoneStepCss.met : ''}`}>
       <div class="row">
-        <button type="button" class="what" onClick={showText}>
-          {runner.lesson.kind !== 'guide' && <span class="no">{runner.indexOf(step.id) + 1}</span>}
+        <button type="button" class={phoneStepCss.what} onClick={showText}>
+          {runner.lesson.kind !== 'guide' && <span class={phoneStepCss.no}>{runner.indexOf(step.id) + 1}</span>}
           <span class="grow">
             <b>{title}</b>
             {detail && <small>{richText(detail)}</small>}
           </span>
-          <span class="way-back" aria-hidden="true">
+          <span class={phoneStepCss.wayBack} aria-hidden="true">
             {t.text}
           </span>
           {!way && <Icon name="down" />}
@@ -68,11 +70,17 @@ export default function StickyStep({ t }: { t: Messages }): JSX.Element | null {
 /** One bar per step: done, current, or still to do. */
 function StepDots({ runner }: { runner: LessonRunner }): JSX.Element {
   return (
-    <div class="steps" aria-hidden="true">
+    <div class={stepBarsCss.steps} aria-hidden="true">
       {runner.lesson.steps.map((step) => (
         <i
           key={step.id}
-          class={step.id === runner.shownStep ? 'now' : runner.progress.isSolved(step.id) ? 'done' : undefined}
+          class={
+            step.id === runner.shownStep
+              ? stepBarsCss.now
+              : runner.progress.isSolved(step.id)
+                ? stepBarsCss.done
+                : undefined
+          }
         />
       ))}
     </div>

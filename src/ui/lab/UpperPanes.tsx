@@ -11,6 +11,11 @@ import { loadEditorPane } from './lazy-panes.ts';
 import { RegistryControl } from './map/RegistryControl.tsx';
 import { MapView } from './map/MapView.tsx';
 import { Tabs } from '../controls/Tabs.tsx';
+import * as mapCss from './map/map.module.css';
+import * as tabsCss from '../controls/tabs.module.css';
+import * as css from './work.module.css';
+import './time/small-toolbar.module.css';
+import './small-lab.module.css';
 
 const BrowserPane = lazy(() => import('./browser/BrowserPane.tsx'));
 const ClusterTable = lazy(() => import('./map/ClusterTable.tsx'));
@@ -60,7 +65,7 @@ export function UpperPanes({ t, picture, timeBar, action, children }: Props): JS
   );
   return (
     <section
-      class="upper"
+      class={css.upper}
       id="map"
       tabIndex={-1}
       aria-label={t[shown]}
@@ -68,7 +73,7 @@ export function UpperPanes({ t, picture, timeBar, action, children }: Props): JS
       data-tall={(shown === 'editor' && layout.expanded.value === 'map') || undefined}
     >
       <h2 class="vh">{t[shown]}</h2>
-      <div class="tabs">
+      <div class={tabsCss.tabs}>
         <Tabs
           label={t.views}
           tabs={[
@@ -84,7 +89,7 @@ export function UpperPanes({ t, picture, timeBar, action, children }: Props): JS
       <PaneOptions.Provider value={options}>{timeBar}</PaneOptions.Provider>
       {action}
       <div
-        class={`pane ${lab.phase.is === 'failed' ? 'dimmed' : ''}`}
+        class={`${css.pane} ${lab.phase.is === 'failed' ? mapCss.dimmed : ''}`}
         id="upper-pane"
         role="tabpanel"
         aria-label={t[shown]}

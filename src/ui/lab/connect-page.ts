@@ -7,6 +7,7 @@ import { keepFocus } from './accessibility/keep-focus.ts';
 import { startShortcuts } from './accessibility/shortcuts.ts';
 import { startPointing } from './pointing/start.ts';
 import { guardUnsavedEdits } from './unsaved-edits.ts';
+import * as css from './work.module.css';
 
 /**
  * Connects a lab with the events of its document, on the site and in an embed's frame. Its elements must exist.
@@ -43,5 +44,5 @@ export function connectPage(page: LabPage, until: AddEventListenerOptions = {}):
   until.signal?.addEventListener('abort', stop);
   const stopUnfolding = unfoldOutcomes(page);
   until.signal?.addEventListener('abort', stopUnfolding);
-  keepFocus(document.querySelector('.lab')!);
+  keepFocus(document.querySelector(`.${css.lab}`)!);
 }

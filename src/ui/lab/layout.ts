@@ -2,6 +2,9 @@ import { signal } from '@preact/signals';
 import type { ComponentChild } from 'preact';
 import type { LabRun } from '../../client/run.ts';
 import { followInPage } from '../embedded/growing.ts';
+import * as tabsCss from '../controls/tabs.module.css';
+import * as terminalCss from './terminal/terminal.module.css';
+import * as css from './work.module.css';
 
 /** A phone shows one of them at a time. */
 export type PhoneView = 'text' | 'lab';
@@ -76,12 +79,12 @@ export class Layout {
 
   /** Shows the terminal if it is hidden, as on a phone. Tablets show it below the text, and desktops beside it. */
   revealTerminal(): void {
-    const glass = document.querySelector('.screen:not([hidden]) .glass');
+    const glass = document.querySelector(`.${terminalCss.screen}:not([hidden]) .${terminalCss.glass}`);
     if (!glass?.clientHeight) return this.showView('terminal');
-    const terminal = glass.closest('.lower')!;
+    const terminal = glass.closest(`.${css.lower}`)!;
     followInPage(terminal);
     // If the window is too short for the whole lab, the command and the terminal come before the diagram.
-    followInPage(terminal.querySelector('.tabs')!);
+    followInPage(terminal.querySelector(`.${tabsCss.tabs}`)!);
   }
 
   /** Puts a dot on the lab's tab when the swarm changes while the text is shown. */

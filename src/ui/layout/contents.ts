@@ -1,9 +1,11 @@
+import * as css from './page.module.css';
+
 /**
  * Marks the reader's position in the contents of a page: the last heading that has passed the upper third of the
  * window.
  */
 export function markPlace(): void {
-  const links = [...document.querySelectorAll<HTMLAnchorElement>('.page-contents a')];
+  const links = [...document.querySelectorAll<HTMLAnchorElement>(`.${css.pageContents} a`)];
   const headings = links.map((link) => document.getElementById(decodeURIComponent(link.hash.slice(1))));
   let marked: HTMLAnchorElement | undefined;
   const mark = (): void => {

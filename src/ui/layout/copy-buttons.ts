@@ -1,4 +1,5 @@
 import { copyText } from '../controls/clipboard.ts';
+import * as css from './page.module.css';
 
 /** For how many milliseconds a button says that it has copied its block. */
 const confirmation = 2000;
@@ -7,7 +8,7 @@ const confirmation = 2000;
 export function addCopyButtons(): void {
   const text = document.getElementById('text')!;
   const { copyLabel, copied, selected } = text.dataset;
-  for (const block of text.querySelectorAll<HTMLElement>(':scope > pre, .topic pre, [data-copyable] > pre')) {
+  for (const block of text.querySelectorAll<HTMLElement>(':scope > pre, [data-topic] pre, [data-copyable] > pre')) {
     const button = document.createElement('button');
     button.type = 'button';
     button.className = 'btn s';
@@ -22,7 +23,7 @@ export function addCopyButtons(): void {
     };
     button.addEventListener('click', () => void copy());
     const frame = document.createElement('div');
-    frame.className = 'copyable';
+    frame.className = css.copyable;
     block.replaceWith(frame);
     frame.append(block, button);
   }

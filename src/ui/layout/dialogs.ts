@@ -1,3 +1,5 @@
+import * as css from './top.module.css';
+
 /*
  * Opens the dialogs of the top bar. The content of a dialog is loaded when it is first opened: its scripts are in a
  * template, where the browser does not run them. The event `shown` tells them of later openings.
@@ -37,7 +39,9 @@ function open(opener: HTMLElement): void {
     const isBackdrop = target === dialog && clientY < dialog.getBoundingClientRect().top;
     dialog.close();
     // The top bar is inert behind a dialog, but one click should lead from a menu to the next.
-    const entry = isBackdrop ? document.elementFromPoint(clientX, clientY)?.closest<HTMLElement>('.top nav a') : null;
+    const entry = isBackdrop
+      ? document.elementFromPoint(clientX, clientY)?.closest<HTMLElement>(`.${css.top} nav a`)
+      : null;
     if (entry && entry !== opener) next = entry;
   };
   const onClose = (): void => {

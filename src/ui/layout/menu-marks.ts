@@ -1,6 +1,7 @@
 import { isDone, solvedIn, storedLesson } from '../storage/course-progress.ts';
 import { readResult } from '../challenge/challenge-result.ts';
 import { fill } from '../words/index.ts';
+import * as css from './menu.module.css';
 
 /** Marks the finished and started lessons and challenges of a menu, from this browser's storage. */
 export function markProgress(menu: HTMLElement): void {
@@ -19,9 +20,9 @@ export function markProgress(menu: HTMLElement): void {
 
 /** Adds a sign to a link, with its meaning for screen readers. */
 export function mark(link: Element, sign: string, meaning: string): void {
-  link.querySelector('.mark')?.remove();
+  link.querySelector(`.${css.mark}`)?.remove();
   const box = document.createElement('span');
-  box.className = 'mark';
+  box.className = css.mark;
   box.setAttribute('role', 'img');
   box.setAttribute('aria-label', meaning);
   box.textContent = sign;

@@ -1,6 +1,7 @@
 import { goToStep } from '../lesson/steps/go-to-step.ts';
 import { partMissing } from '../offline/protocol.ts';
 import { mark, markProgress } from './menu-marks.ts';
+import * as css from './menu.module.css';
 
 /* The menu: the steps of the page's lesson, and the content of the site's menu page. */
 
@@ -10,7 +11,9 @@ let loaded: Promise<HTMLElement> | undefined;
 async function load(address: string): Promise<HTMLElement> {
   const answer = await fetch(address);
   if (!answer.ok) throw new Error(`${answer.status} ${address}`);
-  const menu = new DOMParser().parseFromString(await answer.text(), 'text/html').querySelector<HTMLElement>('.menu')!;
+  const menu = new DOMParser()
+    .parseFromString(await answer.text(), 'text/html')
+    .querySelector<HTMLElement>(`.${css.menu}`)!;
   for (const link of menu.querySelectorAll('a')) {
     link.href = new URL(link.getAttribute('href')!, answer.url).href;
     if (link.href === location.href.replace(/[?#].*/, '')) link.setAttribute('aria-current', 'page');
@@ -45,17 +48,17 @@ export function startMenu(): void {
 
 /** Lists the steps of the page's lesson, unless it has only one. */
 function listSteps(place: HTMLElement, done: string): void {
-  const steps = [...document.querySelectorAll<HTMLElement>('.step')];
+  const steps = [...document.querySelectorAll<HTMLElement>('[data-step]:not([hidden])')];
   place.hidden = steps.length < 2;
   if (place.hidden) return;
   const items = steps.map((step, i) => {
     const item = document.createElement('li');
     const link = document.createElement('a');
     const number = document.createElement('span');
-    number.className = 'no';
+    number.className = css.no;
     number.textContent = String(i + 1);
     // A guide's sections aren't numbered.
-    if (step.querySelector('.eyebrow .num')) link.append(number);
+    if (step.querySelector('[data-step-number]')) link.append(number);
     link.append(step.querySelector('h2')!.textContent);
     if ('now' in step.dataset) link.setAttribute('aria-current', 'step');
     if ('solved' in step.dataset) mark(link, '✓', done);

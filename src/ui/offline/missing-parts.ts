@@ -12,7 +12,7 @@ async function servedRelease(): Promise<string | undefined> {
 /** Whether a form has text that may be stored nowhere, such as a pasted roster. Terminals and editors keep their own. */
 const hasTypedText = (): boolean =>
   [...document.querySelectorAll('textarea')].some(
-    (field) => field.value !== '' && !field.readOnly && !field.closest('.screen, .editor'),
+    (field) => field.value !== '' && !field.readOnly && !field.closest('[data-keeps-text]'),
   );
 
 async function saveAll(): Promise<boolean> {

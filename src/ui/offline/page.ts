@@ -5,6 +5,7 @@ import { hasLanguageLinkFailed } from './other-language.ts';
 import { releaseTag } from './protocol.ts';
 import { notePlace, returnToPlace } from './reading-place.ts';
 import { saveAndReload } from './reload.ts';
+import * as css from './offline.module.css';
 
 /** Milliseconds after `load` at which the download starts even without a prompt, as when a phone hides the terminal. */
 const promptLimit = 15_000;
@@ -30,8 +31,8 @@ function showStatus(line: HTMLElement, { copy, progress }: OfflineState, megabyt
  */
 export async function startOffline(): Promise<void> {
   const { dataset } = document.documentElement;
-  const notice = document.querySelector<HTMLElement>('.new-release')!;
-  const line = document.querySelector<HTMLElement>('.offline-status')!;
+  const notice = document.querySelector<HTMLElement>(`.${css.newRelease}`)!;
+  const line = document.querySelector<HTMLElement>(`.${css.offlineStatus}`)!;
   const tag = document.querySelector<HTMLMetaElement>(`meta[name="${releaseTag}"]`);
   const manifest = document.querySelector<HTMLLinkElement>('link[rel="manifest"]');
   // The build adds both, so `npm run dev` has neither. The 404 page has no manifest: it can only guess the site's folder.

@@ -15,6 +15,7 @@ import { fill } from '../words/index.ts';
 import { playerWords } from '../words/sections/player.ts';
 import type { Player } from './player.ts';
 import { useScene } from './use-scene.ts';
+import * as css from './player.module.css';
 
 interface Props {
   player: Player;
@@ -43,12 +44,12 @@ export function PlayerView(props: Props): JSX.Element {
   const { player, origin, labels, marks, panels, children } = props;
   useEffect(() => () => player.pause(), [player]);
   return (
-    <div class="player">
-      <div class="player-picture">
+    <div class={css.player}>
+      <div class={css.playerPicture}>
         <PlayerPicture {...props} />
       </div>
       {panels}
-      <div class="player-controls">
+      <div class={css.playerControls}>
         <PlayButton {...{ player, labels }} />
         <Position {...{ player, origin, labels, marks }} />
         {children}
@@ -94,7 +95,7 @@ function Picture({ player, diagram, drawings, focus, origin, hasFixedAxis, menu 
 function PlayButton({ player, labels }: Pick<Props, 'player' | 'labels'>): JSX.Element {
   const { isPlaying, locale, t } = player;
   return (
-    <button type="button" class="btn player-play" onClick={() => (isPlaying ? player.pause() : player.play())}>
+    <button type="button" class={`btn ${css.playerPlay}`} onClick={() => (isPlaying ? player.pause() : player.play())}>
       <Icon name={isPlaying ? 'pause' : 'play'} size={14} />
       <span>{isPlaying ? t.pause : player.isAtEnd && labels ? labels.again : playerWords[locale].play}</span>
     </button>
@@ -112,7 +113,7 @@ function Position(props: Pick<Props, 'player' | 'origin' | 'labels'> & { marks: 
   const seconds = Math.round((10 * (at - origin)) / second) / 10;
   const time = (seconds < 0 ? '−' : '') + fill(w.seconds, { n: Math.abs(seconds).toFixed(1) });
   return (
-    <label class="player-position">
+    <label class={css.playerPosition}>
       <input
         type="range"
         list={id}

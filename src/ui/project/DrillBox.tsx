@@ -13,6 +13,8 @@ import type { Locale } from '../words/index.ts';
 import { commonWords } from '../words/sections/common.ts';
 import { projectWords } from '../words/sections/project.ts';
 import { DrillPanel } from './DrillPanel.tsx';
+import * as boxCss from '../controls/box.module.css';
+import * as css from './project.module.css';
 
 const ShareDialog = loadShareDialog && lazy(loadShareDialog);
 
@@ -29,9 +31,9 @@ export function DrillBox(props: {
     titles[id] === undefined ? undefined : { title: titles[id], href: pageAddress(`${id}/`) };
   if (step) return <DrillPanel {...{ step, words, linkTo, Share }} />;
   return (
-    <section class="box drills">
+    <section class={`${boxCss.box} ${css.drills}`}>
       <header>{projectWords[locale].title}</header>
-      <div class="in">
+      <div class={boxCss.inside}>
         <Checks
           rows={words.map((each) => ({ words: each, isMet: false, isQuestion: false }))}
           t={commonWords[locale]}

@@ -19,6 +19,9 @@ import { sharedTest } from './shared-test.ts';
 import { changeSince, stalenessOf } from './stale-results.ts';
 import { useScores } from './use-scores.ts';
 import { useTest } from './use-test.ts';
+import * as boxCss from '../controls/box.module.css';
+import * as goalCss from '../lesson/goal/goal.module.css';
+import * as css from './project.module.css';
 
 interface Props extends ReplayParts {
   step: Step;
@@ -66,7 +69,7 @@ export function DrillPanel({ step, words, linkTo = () => undefined, ...parts }: 
   const explained = isUnderWay ? undefined : rows.find(({ inquiry }) => inquiry);
   const obstacle = obstacleIn(rows);
   const list = (part: readonly Requirement[]): JSX.Element => (
-    <ul class="checks">
+    <ul class={goalCss.checks}>
       {rows.map(
         (row, i) =>
           part.includes(row) && (
@@ -84,7 +87,7 @@ export function DrillPanel({ step, words, linkTo = () => undefined, ...parts }: 
     </ul>
   );
   return (
-    <section ref={panel} class={`box drills ${isStale ? 'stale' : ''}`} aria-label={w.title}>
+    <section ref={panel} class={`${boxCss.box} ${css.drills} ${isStale ? css.stale : ''}`} aria-label={w.title}>
       <header>
         <span class="grow">{w.title}</span>
         {isOver && !obstacle && kept.length > 0 && !isStale && (
@@ -95,9 +98,9 @@ export function DrillPanel({ step, words, linkTo = () => undefined, ...parts }: 
           />
         )}
       </header>
-      <div class="in">
+      <div class={boxCss.inside}>
         {obstacle && (
-          <ul class="checks obstacle">
+          <ul class={`${goalCss.checks} ${css.obstacle}`}>
             <RequirementRow
               row={{ ...obstacle, words: w.notStarted, promisedIn: undefined }}
               {...{ linkTo, former: undefined, score: undefined }}
@@ -108,7 +111,7 @@ export function DrillPanel({ step, words, linkTo = () => undefined, ...parts }: 
         )}
         {own.length > 0 && list(own)}
         {kept.length > 0 && (
-          <details class="promises" open={own.length === 0 || (!obstacle && [...kept, ...former].some(isBroken))}>
+          <details class={css.promises} open={own.length === 0 || (!obstacle && [...kept, ...former].some(isBroken))}>
             <summary>
               {isOver && !obstacle
                 ? fill(w.promisesKept, { n: kept.filter(({ state }) => state === 'met').length, all: kept.length })
@@ -117,7 +120,7 @@ export function DrillPanel({ step, words, linkTo = () => undefined, ...parts }: 
             {list(kept)}
           </details>
         )}
-        <p class="drill-start">
+        <p class={css.drillStart}>
           <DrillButton step={step.id} />
           <small>{warning ? <b>{warning}</b> : deploys(step) ? w.aboutDeployed : w.about}</small>
         </p>

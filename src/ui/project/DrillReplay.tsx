@@ -14,6 +14,7 @@ import { openReplay } from './ReplayDialog.tsx';
 import { asTested, isAwaited, type Requirement } from './requirements.ts';
 import { sharedTest } from './shared-test.ts';
 import { Verdict } from './Verdict.tsx';
+import * as css from './replay.module.css';
 
 export interface ReplayParts {
   /** Without a replay, it shares the results alone. */
@@ -60,7 +61,7 @@ export function showReplay({ own, requirement, step, recordings, isNews, Share }
     page: own,
     emulator: emulatorOf(own, isTesting(own.lesson, step.id)),
     title: words.replaceAll('`', ''),
-    about: isNews ? <p class="until-told">{w.replay}</p> : verdict,
+    about: isNews ? <p class={css.untilTold}>{w.replay}</p> : verdict,
     ...(isNews && { outcome: { verdict, next } }),
     stop: (close) =>
       isTesting(own.lesson, step.id) && (

@@ -20,5 +20,5 @@ export default function FailureCause({ inquiry }: { inquiry: Inquiry; t: Message
   }, [lab, drill, report, asked]);
   const chain = found?.report === report ? found.chain : undefined;
   if (!chain || chain.question.kind === 'unknown') return null;
-  return <small class="cause">{richText(describe(chain, locale).answer)}</small>;
+  return <small>{richText(describe(chain, locale).answer)}</small>;
 }

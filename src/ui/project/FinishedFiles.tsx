@@ -8,6 +8,7 @@ import { fill, type Locale } from '../words/index.ts';
 import { projectWords } from '../words/sections/project.ts';
 import { filesIn, readWork } from './collect-files.ts';
 import { saveProjectFiles } from './save-files.ts';
+import * as css from './project.module.css';
 
 /** Offers a project's files as a download, and says if they couldn't be kept for the next one. */
 export function FinishedFiles({ locale, folder }: { locale: Locale; folder: string }): JSX.Element {
@@ -22,7 +23,7 @@ export function FinishedFiles({ locale, folder }: { locale: Locale; folder: stri
     if (typeof files === 'object') await saveProjectFiles(runner!.lesson, files, locale);
   };
   return (
-    <div class="finished-files needs-js">
+    <div class={`${css.finishedFiles} needs-js`}>
       <button type="button" class="btn" onClick={() => void download().catch(() => setProblem('notSaved'))}>
         <Icon name="save" size={14} />
         {w.download}

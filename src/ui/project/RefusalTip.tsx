@@ -10,5 +10,5 @@ import type { Messages } from '../words/index.ts';
 export default function RefusalTip({ refusal }: { refusal: FinishedCommand; t: Messages }): JSX.Element | null {
   const { locale } = useLab();
   const tip = diagnose(refusal);
-  return tip ? <small class="cause">{richText(checkText(tip.message, locale))}</small> : null;
+  return tip ? <small>{richText(checkText(tip.message, locale))}</small> : null;
 }

@@ -10,6 +10,7 @@ import { projectWords } from '../words/sections/project.ts';
 import { openInBody } from '../controls/open-in-body.ts';
 import type { ReplayEmulator } from './replay-emulator.ts';
 import { ReplayPlayer } from './ReplayPlayer.tsx';
+import * as css from './replay.module.css';
 
 interface Props {
   locale: Locale;
@@ -62,7 +63,7 @@ function ReplayDialog(props: Props & { onClose: () => void }): JSX.Element {
   const isPlayable = run !== undefined && !hasFailed;
   const isTold = isSkipped || hasEnded || hasFailed;
   const intro = (
-    <div class="drill-about" ref={top}>
+    <div class={css.drillAbout} ref={top}>
       <div>
         {about}
         <div role="status">{isTold && outcome?.verdict}</div>
@@ -84,9 +85,9 @@ function ReplayDialog(props: Props & { onClose: () => void }): JSX.Element {
           {action?.(onClose)}
         </ReplayPlayer>
       ) : (
-        <div class="drill-replay">
+        <div class={css.drillReplay}>
           {intro}
-          <div class="drill-pending">
+          <div class={css.drillPending}>
             <p role={hasFailed ? 'alert' : 'status'}>{hasFailed ? t.failed : preparingReplay}</p>
             {!hasFailed && <Progress locale={locale} label={preparingReplay} share={recording.approach.value} />}
             {hasFailed && (

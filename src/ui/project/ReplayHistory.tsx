@@ -14,6 +14,7 @@ import { useScene } from '../player/use-scene.ts';
 import { fill } from '../words/index.ts';
 import { projectWords } from '../words/sections/project.ts';
 import type { StagedEvent } from './drill-events.ts';
+import * as css from './replay.module.css';
 
 /** The share of the axis after an event in which no other mark may cut its label short. */
 const labelWidth = 0.2;
@@ -32,7 +33,7 @@ export function ReplayHistory({ player, focus, events }: Props): JSX.Element {
   useEffect(() => targets.repair(element.current!));
   const scene = useScene(player, 'history', { focus, origin: run.from, hasFixedAxis: true });
   const chart = useLoaded('history')?.({ ...scene, step: undefined }).chart;
-  if (!chart) return <section class="replay-history" ref={element} />;
+  if (!chart) return <section class={css.replayHistory} ref={element} />;
 
   const present = scene.view.drill!;
   const begun = events.filter((event) => event.at <= at);
@@ -57,7 +58,7 @@ export function ReplayHistory({ player, focus, events }: Props): JSX.Element {
   };
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- The arrow keys move between its buttons.
-    <section class="replay-history" ref={element} aria-label={title} onKeyDown={targets.onKeyDown}>
+    <section class={css.replayHistory} ref={element} aria-label={title} onKeyDown={targets.onKeyDown}>
       <h3>{title}</h3>
       <StageContext.Provider value={player}>
         <TimeChart chart={{ ...chart, marks, rows, legend: [] }} controls={controls} />

@@ -18,6 +18,7 @@ import { eventsIn } from './drill-events.ts';
 import type { ReplayEmulator } from './replay-emulator.ts';
 import { ReplayHistory } from './ReplayHistory.tsx';
 import { Storefront } from './Storefront.tsx';
+import * as css from './replay.module.css';
 
 interface Props {
   locale: Locale;
@@ -114,7 +115,7 @@ function Frame({ why, children }: { why: ReplayWhy; children: ComponentChildren 
     return () => (asker.isConnected ? asker : replay.querySelector('input'))?.focus({ preventScroll: true });
   }, [id, frame, panel]);
   return (
-    <div class="drill-replay" ref={frame} aria-busy={player.isWaiting}>
+    <div class={css.drillReplay} ref={frame} aria-busy={player.isWaiting}>
       {children}
       <StageContext.Provider value={player}>
         {id !== undefined && <WhyPanel t={player.t} panel={panel} replay={why} onClose={() => why.close()} />}

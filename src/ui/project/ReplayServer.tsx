@@ -1,9 +1,11 @@
 import type { JSX } from 'preact';
-import { Glyph, Hex } from '../controls/status.tsx';
+import { Glyph, Hex, statusColor } from '../controls/status.tsx';
 import type { Messages } from '../words/index.ts';
 import type { HostRow } from '../lab/map/model/hosts.ts';
 import type { Palette } from '../lab/map/model/services.ts';
 import { isStandalone, symbolOf } from '../lab/map/model/workloads.ts';
+import * as css from './replay.module.css';
+import * as statusCss from '../controls/status.module.css';
 
 /** The most hexagons that it shows. */
 const mostTasks = 6;
@@ -17,13 +19,13 @@ export function ReplayServer({ row, palette, t }: { row: HostRow; palette: Palet
   // Until there is a swarm, no host can be mistaken for a node.
   const isOutside = row.view.swarm && !row.node && row.host.swarm.state !== 'active';
   return (
-    <span class={trouble ? 'replay-server off' : 'replay-server'}>
+    <span class={trouble ? `${css.replayServer} ${css.off}` : css.replayServer}>
       <span class="mono clip">{name.slice(prefix.length)}</span>
-      {isOutside && <span class="outside">{t.notInSwarm}</span>}
-      <span class="marks">
+      {isOutside && <span class={css.outside}>{t.notInSwarm}</span>}
+      <span class={css.marks}>
         {manager?.glyph === 'leader' && <Glyph name="leader" />}
         {warning && (
-          <span class={`st st-${warning}`}>
+          <span class={`${statusCss.st} ${statusColor(warning)}`}>
             <Glyph name={warning} />
           </span>
         )}
@@ -32,7 +34,7 @@ export function ReplayServer({ row, palette, t }: { row: HostRow; palette: Palet
         ))}
         {tasks.length > mostTasks && `+${tasks.length - mostTasks}`}
         {containers.slice(0, mostTasks).map((each) => (
-          <span key={each.id} class="container mono clip">
+          <span key={each.id} class={`${css.container} mono clip`}>
             {each.name}
           </span>
         ))}

@@ -5,6 +5,7 @@ import { richText } from '../controls/RichText.tsx';
 import { fill, type Locale } from '../words/index.ts';
 import { commonWords } from '../words/sections/common.ts';
 import { projectWords } from '../words/sections/project.ts';
+import * as css from './report-card.module.css';
 
 type Check = SharedTest['checks'][number];
 
@@ -23,7 +24,7 @@ export function ReportCard({ test: { title, checks }, locale }: { test: SharedTe
     a!.localeCompare(b!, locale, { numeric: true }),
   );
   return (
-    <div class="report-card" data-passed={checks.every(({ isMet }) => isMet) || undefined}>
+    <div class={css.reportCard} data-passed={checks.every(({ isMet }) => isMet) || undefined}>
       <dl>
         {figures.map(([name, n, all]) => (
           <div key={name}>
@@ -34,7 +35,7 @@ export function ReportCard({ test: { title, checks }, locale }: { test: SharedTe
           </div>
         ))}
       </dl>
-      <div class="report-groups">
+      <div class={css.reportGroups}>
         {sources.map((source) => (
           <section key={source ?? ''}>
             <h2>{source ?? title}</h2>

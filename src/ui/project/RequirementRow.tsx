@@ -8,6 +8,8 @@ import { fill } from '../words/index.ts';
 import { projectWords } from '../words/sections/project.ts';
 import type { Requirement } from './requirements.ts';
 import type { Score } from './use-scores.ts';
+import * as goalCss from '../lesson/goal/goal.module.css';
+import * as css from './project.module.css';
 
 const FailureCause = lazy(() => import('./FailureCause.tsx'));
 const RefusalTip = lazy(() => import('./RefusalTip.tsx'));
@@ -37,12 +39,12 @@ export function RequirementRow({ row, former, score, linkTo, isExplained, onWatc
   const links = taughtIn.flatMap((id) => linkTo(id) ?? []);
   const origin = state === 'failed' && promisedIn !== undefined ? linkTo(promisedIn) : undefined;
   return (
-    <li class={state === 'met' ? 'ok' : 'no'} data-state={state}>
+    <li class={state === 'met' ? goalCss.ok : goalCss.no} data-state={state}>
       <Icon name={icons[state]} size={14} />
       <span>
         <span class="vh">{{ met: t.checkMet, open: t.toDo, failed: w.failed }[state]} </span>
         {richText(words)}
-        {reason && <small class="reason">{richText(reason)}</small>}
+        {reason && <small class={css.reason}>{richText(reason)}</small>}
         {state === 'open' && former?.state === 'failed' && former.reason && (
           <small>
             {w.lastTime} {richText(former.reason)}
@@ -56,7 +58,7 @@ export function RequirementRow({ row, former, score, linkTo, isExplained, onWatc
             {tallyOf(run.report, t).map(({ text }) => `${text}\u00a0· `)}
             <button
               type="button"
-              class="link"
+              class={css.link}
               aria-label={`${w.watch}: ${words.replaceAll('`', '')}`}
               onClick={onWatch}
             >
@@ -65,7 +67,7 @@ export function RequirementRow({ row, former, score, linkTo, isExplained, onWatc
           </small>
         )}
         {score && (
-          <small class="score">
+          <small class={css.score}>
             {fill(w.score.own, { result: fill(w.score[score.of], { n: score.own }) })}{' '}
             {fill(score.own > score.ours ? w.score.ours : score.own < score.ours ? w.score.beaten : w.score.matched, {
               n: score.ours,
@@ -73,12 +75,12 @@ export function RequirementRow({ row, former, score, linkTo, isExplained, onWatc
           </small>
         )}
         {origin && (
-          <small class="taught-in">
+          <small class={css.taughtIn}>
             {w.promisedIn} <a href={origin.href}>{origin.title}</a>
           </small>
         )}
         {links.length > 0 && (
-          <small class="taught-in">
+          <small class={css.taughtIn}>
             {w.taughtIn}{' '}
             {links.map(({ href, title }) => (
               <a key={href} href={href}>

@@ -4,13 +4,14 @@ import { Dialog } from '../controls/Dialog.tsx';
 import { island, LabContext } from '../lab/context.tsx';
 import type { Locale } from '../words/index.ts';
 import { projectWords } from '../words/sections/project.ts';
+import * as css from './project.module.css';
 
 /** Says whose files a project's lab began with, and offers the others. */
 export function StartingFiles({ locale }: { locale: Locale }): JSX.Element {
   const { lab, ownFiles, lesson: runner } = useContext(LabContext) ?? {};
   const [isAsking, setAsking] = useState(false);
   const w = projectWords[locale].files;
-  if (!lab?.isReady || !ownFiles) return <p class="starting-files needs-js" />;
+  if (!lab?.isReady || !ownFiles) return <p class={`${css.startingFiles} needs-js`} />;
   const [used, other] = ownFiles.areIn(lab.lines) ? (['own', 'provided'] as const) : (['provided', 'own'] as const);
   const startOver = (): void => {
     setAsking(false);
@@ -19,17 +20,17 @@ export function StartingFiles({ locale }: { locale: Locale }): JSX.Element {
   };
   return (
     <>
-      <p class="starting-files needs-js">
+      <p class={`${css.startingFiles} needs-js`}>
         {w.startedWith[used]}{' '}
         {ownFiles.inherited && (
-          <button type="button" class="link" onClick={() => setAsking(true)}>
+          <button type="button" class={css.link} onClick={() => setAsking(true)}>
             {w.startWith[other]}
           </button>
         )}
       </p>
       {isAsking && (
         <Dialog locale={locale} title={w.startWith[other]} onClose={() => setAsking(false)}>
-          <p class="project-confirm">{w.confirm}</p>
+          <p class={css.projectConfirm}>{w.confirm}</p>
           <button type="button" class="btn primary" onClick={startOver}>
             {w.startOver}
           </button>

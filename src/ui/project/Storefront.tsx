@@ -6,6 +6,7 @@ import { hostRows, mostPanels } from '../lab/map/model/hosts.ts';
 import type { Player } from '../player/player.ts';
 import { projectWords } from '../words/sections/project.ts';
 import { ReplayServer } from './ReplayServer.tsx';
+import * as css from './replay.module.css';
 
 /** A failure stays for this much real time, so that nothing flashes when only some customers run into it. */
 const shownFor = 1.5 * second;
@@ -23,8 +24,8 @@ export function Storefront({ player }: { player: Player }): JSX.Element {
   const shown = trouble?.page ?? page;
   const hosts = hostRows(view, t);
   return (
-    <div class="replay-side">
-      <section class="storefront" data-failing={trouble && ''} aria-label={w.title}>
+    <div class={css.replaySide}>
+      <section class={css.storefront} data-failing={trouble && ''} aria-label={w.title}>
         <h3>{trouble && isMixed ? w.some : w.title}</h3>
         <div>
           {shown && <Frames source={sourceOf(shown) + noScrollBars} title={w.title} />}
@@ -32,7 +33,7 @@ export function Storefront({ player }: { player: Player }): JSX.Element {
         </div>
       </section>
       {hosts.length <= mostPanels && (
-        <section class="replay-servers" aria-label={w.servers}>
+        <section class={css.replayServers} aria-label={w.servers}>
           <h3>{w.servers}</h3>
           {hosts.map((row) => (
             <ReplayServer key={row.name} {...{ row, palette, t }} />

@@ -12,6 +12,7 @@ import { CodeToCopy } from './CodeToCopy.tsx';
 import { embeddedLanguage } from './embedded-language.ts';
 import { frameHeights } from './frame-heights.ts';
 import { packageMaker } from './package-maker.ts';
+import * as css from './sharing.module.css';
 
 /** The HTML with which other sites embed this lesson or challenge. */
 export function EmbedCode({ locale, lesson, t }: { locale: Locale; lesson: Lesson; t: Messages }): JSX.Element {
@@ -56,10 +57,10 @@ export function EmbedCode({ locale, lesson, t }: { locale: Locale; lesson: Lesso
       <summary>{isChallenge ? w.embedChallenge : w.embed}</summary>
       <p>{isChallenge ? w.embedChallengeText : w.embedText}</p>
       {embedded !== own && (
-        <p class="other-language">{fill(w.otherLanguage, { embedded: nameOf(embedded), own: nameOf(own) })}</p>
+        <p class={css.otherLanguage}>{fill(w.otherLanguage, { embedded: nameOf(embedded), own: nameOf(own) })}</p>
       )}
       {!isChallenge && (
-        <label class="tick">
+        <label class={css.tick}>
           <input type="checkbox" checked={hasText} onChange={(event) => setHasText(event.currentTarget.checked)} />
           {w.withText}
         </label>

@@ -4,6 +4,7 @@ import type { FoundSecret } from '../../sharing/secrets/index.ts';
 import { fill, type Locale } from '../words/index.ts';
 import { secretWords } from '../words/sections/secret.ts';
 import { sharingWords } from '../words/sections/sharing.ts';
+import * as css from './secrets.module.css';
 
 interface Props {
   locale: Locale;
@@ -39,7 +40,7 @@ export function SecretsGate({ locale, found, leaveOut, advice, title, children }
   return (
     <>
       {found.length > 0 && (
-        <div class="secrets" role="group" aria-label={title ?? w.title}>
+        <div class={css.secrets} role="group" aria-label={title ?? w.title}>
           <div role="alert">
             <b>{title ?? w.title}</b>
             <ul>
@@ -52,7 +53,7 @@ export function SecretsGate({ locale, found, leaveOut, advice, title, children }
             {advice ?? w.removeFirst}
           </div>
           {(Object.entries(choices) as [Choice, string][]).map(([each, label]) => (
-            <label key={each} class="choice">
+            <label key={each} class={css.choice}>
               <input
                 type="radio"
                 name={group}

@@ -13,6 +13,8 @@ import { transcriptText } from './transcript-text.ts';
 import { saveFile } from '../controls/save-file.ts';
 import { EmbedCode } from './EmbedCode.tsx';
 import { isEmbeddable } from './is-embeddable.ts';
+import * as css from './sharing.module.css';
+import * as topCss from '../layout/top.module.css';
 
 /** The longest link that chat and mail programs do not cut. */
 const longestLink = 8192;
@@ -63,7 +65,7 @@ export default function ShareDialog({ t, name, publicCopy, onClose }: Props): JS
   const test = publicCopy?.test;
   useEffect(() => dialog.current?.showModal(), []);
   return (
-    <dialog ref={dialog} class="finder share" aria-label={title} onClose={onClose}>
+    <dialog ref={dialog} class={`${topCss.finder} ${css.share}`} aria-label={title} onClose={onClose}>
       <form method="dialog" class="row">
         <h2 class="grow">{title}</h2>
         <button class="btn">{w.close}</button>
@@ -192,4 +194,5 @@ function LabLink({ t, moment, name, lesson, test, isAsShown }: LinkProps): JSX.E
 }
 
 /** The page that opens shared labs, in the language of this one. The top bar links to its folder. */
-const sharedLabPage = (): string => new URL('lab/', document.querySelector<HTMLAnchorElement>('a.brand')!.href).href;
+const sharedLabPage = (): string =>
+  new URL('lab/', document.querySelector<HTMLAnchorElement>(`a.${topCss.brand}`)!.href).href;

@@ -7,6 +7,7 @@ import type { LabPage } from '../lab/lab-page.ts';
 import { fill, type Messages } from '../words/index.ts';
 import { deleteLabWords } from '../words/sections/delete-lab.ts';
 import { savedTime } from './saved-time.ts';
+import * as css from './delete-labs.module.css';
 
 interface Row {
   readonly key: string;
@@ -65,7 +66,7 @@ export default function DeleteLabs({
     setChosen(chosen.includes(key) ? chosen.filter((other) => other !== key) : [...chosen, key]);
   return (
     <Dialog locale={locale} title={w.title} onClose={onClose}>
-      <div class="delete-labs">
+      <div class={css.deleteLabs}>
         <p>{rows?.length === 0 ? w.none : w.about}</p>
         {rows?.map(({ key, name, isEarlier, saved, commands, kilobytes }) => (
           <label key={key}>

@@ -6,6 +6,7 @@ import { savedWorkWords } from '../words/sections/saved-work.ts';
 import { Icon } from '../controls/icons.tsx';
 import { saveWork } from './save.ts';
 import { useLab } from '../lab/context.tsx';
+import * as noticeCss from '../lab/terminal/notices/notice.module.css';
 
 /** Below the terminal, once: that this browser deletes the learner's work, with the button to save it. */
 export default function SafariNotice({ locale, t }: { locale: Locale; t: Messages }): JSX.Element | null {
@@ -16,7 +17,7 @@ export default function SafariNotice({ locale, t }: { locale: Locale; t: Message
   useLayoutEffect(noteTold, []);
   if (closed) return null;
   return (
-    <div class="notice">
+    <div class={noticeCss.notice}>
       <Icon name="bulb" />
       <p class="grow">{failed ? w.notWritten : w.safari}</p>
       <button

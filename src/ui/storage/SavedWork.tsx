@@ -11,6 +11,7 @@ import { savedWorkWords } from '../words/sections/saved-work.ts';
 import { inBrowser } from '../controls/in-browser.tsx';
 import { saveWork } from './save.ts';
 import { profileName } from './visit.ts';
+import * as sharingCss from '../sharing/sharing.module.css';
 
 /** Saves all of the learner's work to a file, and adds the work from such a file. */
 function SavedWork({ locale }: { locale: Locale }): JSX.Element {
@@ -59,7 +60,7 @@ function SavedWork({ locale }: { locale: Locale }): JSX.Element {
         <button type="button" class="btn" onClick={() => void save()}>
           {w.save}
         </button>
-        <label class="btn file">
+        <label class={`btn ${sharingCss.file}`}>
           {w.open}
           <input
             type="file"

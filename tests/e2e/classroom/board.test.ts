@@ -41,9 +41,9 @@ test('24 learners, their whole commands and the hint box are in view', async ({ 
     await expect(page.getByText(command)).toHaveCount(23);
     await expect(page.getByText(command).last()).toBeInViewport(whole);
     await expect(page.getByRole('textbox', { name: classWords[locale].hintFor })).not.toHaveValue('');
-    await expect(page.locator('.hint-box')).toBeInViewport(whole);
+    await expect(page.locator('.learner-panel_hint-box')).toBeInViewport(whole);
     await page.setViewportSize({ width: 1280, height: 720 });
-    await expect(page.locator('.hint-box')).toBeInViewport(whole);
+    await expect(page.locator('.learner-panel_hint-box')).toBeInViewport(whole);
   }
 });
 
@@ -100,8 +100,8 @@ test('the projector shows an exam’s clock and counts, but no names', { tag: '@
   await page.goto(`/en/${address}`);
   await expect(page.getByRole('row', { name: 'Ada' })).toContainText('Incident 2 of 2');
   await page.getByRole('button', { name: w.big }).click();
-  await expect(page.locator('.places b')).toHaveText(['1', '0', '1', '0']);
-  await expect(page.locator('.projector')).not.toContainText(/Ada|Ben|Prediction/);
+  await expect(page.locator('.projector_places b')).toHaveText(['1', '0', '1', '0']);
+  await expect(page.locator('.projector_projector')).not.toContainText(/Ada|Ben|Prediction/);
   await expect(page.getByRole('timer')).toContainText(`${w.timeElapsed} 10:`);
   report({ lasting: [{ ...exam, minutes: 30 }] });
   await expect(page.getByRole('timer')).toContainText(`${w.timeLeft} 19:`);
@@ -121,7 +121,7 @@ test(
       await board.goto(teachLink(server));
       await board.getByRole('combobox', { name: w.lesson }).selectOption(lesson.id);
       await startClass(board);
-      await page.goto(`${site}/join/#${await board.locator('.code').textContent()}`);
+      await page.goto(`${site}/join/#${await board.locator('.class_code').textContent()}`);
       await joinAndContinue(page);
       const manager = new HostTerminal(page, 'swarm-manager');
       const screen = board.locator('.xterm-rows');
@@ -151,11 +151,11 @@ test(
   async ({ page }) => {
     await page.setViewportSize({ width: 683, height: 384 });
     await page.goto(`/en/${lesson.id}/${linkFragment({ seed: 'homework' })}`);
-    const bar = (await page.locator('.class-bar').boundingBox())!;
-    const rail = (await page.locator('.mbar').boundingBox())!;
+    const bar = (await page.locator('.class_class-bar').boundingBox())!;
+    const rail = (await page.locator('.phone_mbar').boundingBox())!;
     expect.soft(bar.x).toBeGreaterThanOrEqual(rail.x + rail.width);
     await page.getByRole('link', { name: commonWords.en.skipTerminal }).press('Enter');
-    await expect(page.locator('.screen:not([hidden])')).toBeFocused();
+    await expect(page.locator('.terminal_screen:not([hidden])')).toBeFocused();
   },
 );
 
@@ -167,13 +167,16 @@ test('a project’s tasks are in view on a small laptop, and the steps’ counts
   await stageClass(page, { rows: [learner('Ada', { lab: 1 }, { lesson: 'shop-servers', step: 'survive' })] });
   await page.setViewportSize({ width: 1280, height: 720 });
   await page.goto(`/en/${address}`);
-  await expect(page.locator('.learner-table thead')).toContainText(w.stepLabels.count);
-  await expect(page.locator('.mirror .xterm-rows')).toContainText('3/3', labTime);
-  await expect(page.locator('.mirror [data-diagram] .entrance')).toBeAttached();
+  await expect(page.locator('.learner-table_learner-table thead')).toContainText(w.stepLabels.count);
+  await expect(page.locator('.learner-panel_mirror .xterm-rows')).toContainText('3/3', labTime);
+  await expect(page.locator('.learner-panel_mirror [data-diagram] .visitors_entrance')).toBeAttached();
   // The caption lies over the bottom of the map.
   const boxOf = async (selector: string) => (await page.locator(selector).first().boundingBox())!;
   await expect(async () => {
-    const [task, caption] = [await boxOf('.mirror .host .cell'), await boxOf('.mirror .diagram-caption')];
+    const [task, caption] = [
+      await boxOf('.learner-panel_mirror .host_host .workload-marks_cell'),
+      await boxOf('.learner-panel_mirror .diagram_diagram-caption'),
+    ];
     expect(task.y + task.height).toBeLessThan(caption.y);
   }).toPass({ timeout: 20_000 });
 });

@@ -39,8 +39,8 @@ async function terminalOf(page: Page): Promise<HostTerminal> {
 
 /** The form is folded while someone is signed in. */
 async function fillName(page: Page, name: string): Promise<void> {
-  await page.locator('.join-page form').waitFor({ state: 'attached' });
-  const folded = page.locator('.join-again:not([open]) > summary');
+  await page.locator('.people_join-page form').waitFor({ state: 'attached' });
+  const folded = page.locator('.people_join-again:not([open]) > summary');
   if (await folded.isVisible()) await folded.click();
   await page.getByRole('textbox', { name: w.name }).fill(name);
 }
@@ -198,7 +198,7 @@ test('a projector stays a projector, and only the copied link has the key', asyn
   for (const go of [() => page.reload(), () => page.goBack(), () => page.goForward()]) {
     await go();
     await expect(page).toHaveURL(`${address}/projector`);
-    await expect(page.locator('.projector')).toBeVisible();
+    await expect(page.locator('.projector_projector')).toBeVisible();
   }
   await button(page, agendaWords.en.toBoard).click();
   await page.reload();

@@ -55,11 +55,15 @@ test('board, learners, slides and projector follow a plan that the teacher has c
     .nth(1)
     .click();
   await page.getByRole('button', { name: fill(a.up, { title: p.pauses.short }) }).click();
-  await expect(page.locator('.agenda-editor .what')).toContainText([p.pauses.short, failure.title.en, stacks.title.en]);
+  await expect(page.locator('.class_agenda-editor .class_what')).toContainText([
+    p.pauses.short,
+    failure.title.en,
+    stacks.title.en,
+  ]);
   expect(await violations(page)).toEqual([]);
   // The teacher also tries the learner's view in this browser.
   await startClass(page, { isOwnComputer: true });
-  const code = (await page.locator('.code').textContent())!;
+  const code = (await page.locator('.class_code').textContent())!;
   await expect(page.getByRole('timer')).toHaveText(fill(a.left, { n: 15 }));
   expect(streams).toEqual([addressOf('class/board/stream')]);
 
@@ -88,8 +92,8 @@ test('board, learners, slides and projector follow a plan that the teacher has c
     await expect(learner.getByRole('button', { name: w.raise })).toBeVisible();
     await page.getByRole('textbox', { name: w.toAll }).fill('Run `docker ps`, then read https://example.com/a.');
     await page.getByRole('button', { name: w.send, exact: true }).click();
-    await expect(learner.locator('.class-bar .note code')).toHaveText('docker ps');
-    await expect(learner.locator('.class-bar .note a')).toHaveAttribute('href', 'https://example.com/a');
+    await expect(learner.locator('.class_class-bar .class_note code')).toHaveText('docker ps');
+    await expect(learner.locator('.class_class-bar .class_note a')).toHaveAttribute('href', 'https://example.com/a');
     await learner.close();
   });
 
@@ -101,11 +105,17 @@ test('board, learners, slides and projector follow a plan that the teacher has c
       });
     expect(await violations(page)).toEqual([]);
     await page.getByRole('button', { name: w.big }).click();
-    await expect(page.locator('.hexagons i')).toHaveCount(30);
-    await expect(page.locator('.votes .right')).toHaveCount(0);
+    await expect(page.locator('.projector_hexagons i')).toHaveCount(30);
+    await expect(page.locator('.projector_votes .class_right')).toHaveCount(0);
     await page.getByRole('button', { name: a.showResults }).click();
-    await expect(page.locator('.votes .right')).toHaveCount(1);
-    for (const part of ['.qr', '.code', '.places li:last-child', '.poll .row', '.coming'])
+    await expect(page.locator('.projector_votes .class_right')).toHaveCount(1);
+    for (const part of [
+      '.sharing_qr',
+      '.class_code',
+      '.projector_places li:last-child',
+      '.projector_poll .row',
+      '.projector_coming',
+    ])
       await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
     expect(await violations(page)).toEqual([]);
   });
@@ -113,9 +123,9 @@ test('board, learners, slides and projector follow a plan that the teacher has c
   await test.step('the projector shows no prediction that most of the class has yet to reach', async () => {
     // Showing its results has pinned the prediction.
     await page.reload();
-    await expect(page.locator('.poll')).toBeVisible();
+    await expect(page.locator('.projector_poll')).toBeVisible();
     for (let i = 0; i < 6; i++) await addLearner(page, code, [failure.id], { step: failure.steps[0]!.id });
-    await expect(page.locator('.poll')).toBeHidden();
+    await expect(page.locator('.projector_poll')).toBeHidden();
     await page.keyboard.press('Escape');
   });
 
@@ -130,7 +140,7 @@ test('board, learners, slides and projector follow a plan that the teacher has c
     );
     await page.getByRole('tab', { name: w.tabs.marks }).click();
     await page.getByText(w.record, { exact: true }).click();
-    const columns = page.locator('.record thead th:not(:first-child)');
+    const columns = page.locator('.class_record thead th:not(:first-child)');
     await expect(columns).toHaveCount(folders.length);
     // The printable width of A4.
     await page.setViewportSize({ width: 700, height: 1000 });

@@ -56,7 +56,7 @@ test('a shift survives a reload, and the board grades its hand-in file', { tag: 
     await manager.enter();
     await manager.run('echo before');
     await manager.run('curl localhost:1');
-    await expect(page.locator('.ask-why')).toHaveCount(0);
+    await expect(page.locator('.why_ask-why')).toHaveCount(0);
     await page.reload();
     await expect(manager.screen).toContainText('echo before');
     await expect(page.getByRole('button', { name: /hint|start over|undo|review/i })).toHaveCount(0);
@@ -68,7 +68,7 @@ test('a shift survives a reload, and the board grades its hand-in file', { tag: 
   await expect(page.getByText(w.limits.code)).toBeVisible();
   expect(await violations(page)).toEqual([]);
   await button(page, fill(w.reviewOf, { i: 1 })).click();
-  await expect(page.locator('.incident-review')).toContainText('Resolved');
+  await expect(page.locator('.incident-review_incident-review')).toContainText('Resolved');
   await button(page, w.backToResult).click();
   await page.getByRole('textbox', { name: w.name }).fill('Ada');
   const file = await download(page, w.save);
@@ -96,7 +96,7 @@ async function startExam(board: Page, browser: Browser, server: ClassServer, min
   await expect(button(board, exam.end)).toBeVisible();
 
   const page = await (await browser.newContext()).newPage();
-  await page.goto(`${site}/en/join/#${await board.locator('.code').textContent()}`);
+  await page.goto(`${site}/en/join/#${await board.locator('.class_code').textContent()}`);
   await page.getByRole('textbox', { name: inClass.name }).fill('Ada');
   await joinAndContinue(page);
   await page.waitForURL(/#shift=2-easy-2-1$/);
@@ -140,7 +140,7 @@ test(
     const server = await startClassServer();
     try {
       const page = await startExam(board, browser, server, '30');
-      const timer = page.locator('.class-bar').getByRole('timer');
+      const timer = page.locator('.class_class-bar').getByRole('timer');
       await expect(timer).toHaveText(/^2\d:\d\d left/);
       await button(page, w.begin).click();
       await giveUp(page);
@@ -172,7 +172,7 @@ test(
       await expect(page.getByText(w.examEnded)).toBeVisible();
       await review(page).click();
       await button(page, incidentDebriefWords.en.question.unsure).click();
-      await expect(page.locator('.incident-review')).toBeVisible();
+      await expect(page.locator('.incident-review_incident-review')).toBeVisible();
       await page.context().close();
     } finally {
       server.stop();

@@ -58,10 +58,10 @@ test(
       await server.restart(15 * day);
       const page = await (await browser.newContext()).newPage();
       await page.goto(link);
-      await expect(page.locator('.homework')).toContainText(w.missing);
+      await expect(page.locator('.marks_homework')).toContainText(w.missing);
       expect(await violations(page)).toEqual([]);
       await page.getByLabel(peopleWords.en.rememberMe).check();
-      await page.locator('.homework').getByRole('link', { name: lesson.title.en }).click();
+      await page.locator('.marks_homework').getByRole('link', { name: lesson.title.en }).click();
       const manager = new HostTerminal(page, 'swarm-manager');
       await manager.enter();
       // Ada loses the server, and leaves the class on her own computer before it's back.
@@ -76,7 +76,7 @@ test(
       const buffer = Buffer.from(writeHandIn({ name: 'ben', lesson: lesson.id, solved: [step.id], labs: [lab] }));
       await board.getByLabel(inClass.drop).setInputFiles({ name: 'ben.txt', mimeType: 'text/plain', buffer });
       await button(board, 'Ben 002').click();
-      const marks = board.locator('.gradebook td:nth-child(2)');
+      const marks = board.locator('.marks_gradebook td:nth-child(2)');
       const expected = [`1 / ${n} ${w.late}`, `1 / ${n}`, w.missing];
       await expect(marks).toHaveText(expected, { timeout: 60_000 });
       expect(await violations(board)).toEqual([]);
@@ -110,7 +110,7 @@ test(
       // This server's clock is still before the due date.
       await expect(marks).toHaveText(expected.with(2, w.notStarted));
       await page.goto(link.replace(server.port, other.port));
-      await expect(page.locator('.homework')).toContainText(expected[0]!);
+      await expect(page.locator('.marks_homework')).toContainText(expected[0]!);
       await page.context().close();
     } finally {
       server.stop();

@@ -43,7 +43,7 @@ async function openBoard(browser: Browser): Promise<{ board: Page; code: string;
   await board.getByRole('combobox', { name: w.lesson }).selectOption(modes.id);
   const stream = board.waitForRequest('**/class/board/stream');
   await startClass(board);
-  await expect(board.locator('.code')).toHaveText(/^[a-z]+-[a-z]+-\d\d$/);
+  await expect(board.locator('.class_code')).toHaveText(/^[a-z]+-[a-z]+-\d\d$/);
   const { code, key } = (await stream).postDataJSON() as { code: string; key: string };
   return { board, code, key };
 }
@@ -129,7 +129,7 @@ test(
       await kept();
       await offline.setOffline(true);
       await ada.run('hostname');
-      await expect(ada.page.locator('.class-bar .warn')).toHaveText([w.late]);
+      await expect(ada.page.locator('.class_class-bar .class_warn')).toHaveText([w.late]);
       await ada.run(create);
       await goOn(ada.page);
     });
@@ -165,7 +165,7 @@ test(
     });
 
     await test.step('the teacher types along once the learner agrees', async () => {
-      const panel = board.locator('.learner-panel');
+      const panel = board.locator('.learner-panel_learner-panel');
       await panel.getByRole('button', { name: w.askToType }).click();
       await cho.page.getByRole('button', { name: w.allow }).click();
       await expect(panel.getByRole('group', { name: fill(w.terminalOpen, { name: 'Cho' }) })).toBeVisible();
@@ -177,11 +177,11 @@ test(
     });
 
     await test.step('everybody sees the cluster that the teacher shows', async () => {
-      const panel = board.locator('.learner-panel');
+      const panel = board.locator('.learner-panel_learner-panel');
       await panel.getByRole('button', { name: w.moreForLearner }).click();
       await panel.getByRole('button', { name: w.showToAll }).click();
       await expect(eve.page.getByRole('heading', { name: w.looked })).toBeVisible();
-      await expect(eve.page.locator('.looked')).toContainText('myweb.2');
+      await expect(eve.page.locator('.class_looked')).toContainText('myweb.2');
       await board.getByRole('button', { name: w.stopShowing }).click();
       await expect(eve.page.getByRole('heading', { name: w.looked })).toHaveCount(0);
     });
@@ -203,11 +203,11 @@ test(
         timeout: 90_000,
       });
       await expectSolved('Ada', 0);
-      await expect(ada.page.locator('.class-bar .warn')).toHaveText([/hasn't reached your teacher/]);
+      await expect(ada.page.locator('.class_class-bar .class_warn')).toHaveText([/hasn't reached your teacher/]);
       await ada.run(scale);
       await offline.setOffline(false);
       await expectSolved('Ada', 2);
-      await expect(ada.page.locator('.class-bar .warn')).toHaveCount(0);
+      await expect(ada.page.locator('.class_class-bar .class_warn')).toHaveCount(0);
       await expect(ada.page.getByText('Five minutes left').first()).toBeVisible();
       for (const { page } of [ada, ben, eve]) await expect(page.getByText('at REPLICAS.')).toHaveCount(0);
     });

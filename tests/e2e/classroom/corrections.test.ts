@@ -49,7 +49,7 @@ test("a teacher maps a roster's columns, extends a deadline and changes a mark",
   await expect(page.getByText(fill(roster.imported, { n: 1 }))).toBeVisible();
 
   await page.getByRole('tab', { name: w.tabs.marks }).click();
-  const cell = page.locator('.gradebook td').first();
+  const cell = page.locator('.marks_gradebook td').first();
   await expect(cell).toHaveText(marks.missing);
   await button(page, 'Ann').click();
   await page.getByRole('button', { name: marks.extend }).click();
@@ -76,7 +76,7 @@ test("a teacher maps a roster's columns, extends a deadline and changes a mark",
 
   const learner = await browser.newPage();
   await learner.goto(await firstLink());
-  await expect(learner.locator('.homework')).toContainText(/1\.5 \/ .*<b>Shown<\/b> in class/);
+  await expect(learner.locator('.marks_homework')).toContainText(/1\.5 \/ .*<b>Shown<\/b> in class/);
 });
 
 test("an assistant's board only helps, and replacing the teacher's link closes the other boards", async ({
@@ -123,7 +123,7 @@ test("a teacher sees why an absent learner's project failed, and opens a copy of
   await expect(page.getByText(marks.work.none)).toBeVisible();
   await page.getByRole('button', { name: marks.changeMark }).first().click();
   await expect(page.getByText(fill(marks.work.tested, { n: 2, all: 3 }))).toBeVisible(labTime);
-  await expect(page.locator('.learner-work [data-state=failed]')).toContainText(/Whichever server dies.*orders/);
+  await expect(page.locator('.marks_learner-work [data-state=failed]')).toContainText(/Whichever server dies.*orders/);
   expect(await violations(page)).toEqual([]);
 
   const stored = async (): Promise<unknown> => page.context().storageState({ indexedDB: true });
@@ -131,7 +131,7 @@ test("a teacher sees why an absent learner's project failed, and opens a copy of
   await button(page, marks.work.open).click();
   const lab = page.getByRole('dialog', { name: fill(w.clusterOf, { name: 'Ann' }) });
   await expect(lab.locator('.xterm-rows')).toContainText('docker service ls');
-  await expect(lab.locator('.diagram')).toContainText('shop');
+  await expect(lab.locator('.diagram_diagram')).toContainText('shop');
   await expect(lab.getByText(w.readOnly)).toBeVisible();
   expect(await violations(page)).toEqual([]);
   await page.keyboard.press('Escape');
@@ -176,7 +176,10 @@ test("a teacher tests a learner's untested project, and reads its files beside t
   await page.goto(`${board}/marks`);
   for (const name of ['Ann', marks.work.show, marks.work.testNow])
     await page.getByRole('button', { name }).first().click(labTime);
-  await expect(page.locator('.learner-work [data-state=failed]')).toContainText(['The test couldn’t start'], labTime);
+  await expect(page.locator('.marks_learner-work [data-state=failed]')).toContainText(
+    ['The test couldn’t start'],
+    labTime,
+  );
   await button(page, marks.work.open).click();
   const files = page.getByRole('region', { name: fill(marks.work.files, { folder: '/root/shop' }) });
   await expect(files.locator('details[open]')).toHaveText(`stack.yml${content}`);

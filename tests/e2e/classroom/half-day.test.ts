@@ -20,7 +20,7 @@ async function solveFirstStep(page: Page, lines: readonly unknown[]): Promise<vo
   const manager = new HostTerminal(page, 'swarm-manager');
   await manager.enter();
   for (const line of lines) await manager.run(String(line));
-  await expect(page.locator('.step[data-solved]')).toHaveCount(1, labTime);
+  await expect(page.locator('.lesson-text_step[data-solved]')).toHaveCount(1, labTime);
 }
 
 test(
@@ -32,7 +32,7 @@ test(
     await board.goto(teachLink(server));
     await board.getByRole('combobox', { name: w.lesson }).selectOption(modes.id);
     await startClass(board);
-    const code = (await board.locator('.code').textContent())!;
+    const code = (await board.locator('.class_code').textContent())!;
     const page = await browser.newPage();
     await page.goto(addressOf(`join/#${code}`));
     await page.getByRole('textbox', { name: w.name }).fill('Ann');
@@ -63,7 +63,7 @@ test(
 
     await board.getByRole('tab', { name: w.tabs.marks }).click();
     await board.getByText(w.record, { exact: true }).click();
-    await expect(board.locator('.record tbody td')).toHaveText([
+    await expect(board.locator('.class_record tbody td')).toHaveText([
       `1 / ${modes.steps.length}`,
       `0 / ${jobs.steps.length}`,
       '1 / 1',

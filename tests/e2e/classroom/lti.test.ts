@@ -64,11 +64,11 @@ test("a mark gets from a learner's press to the gradebook, through an outage and
   const teacher = await browser.newPage({ serviceWorkers: 'block' });
   await teacher.goto(`${lms.origin}/open?user=t&activity=1`);
   await teacher.getByRole('tab', { name: 'Marks' }).click();
-  await expect(teacher.locator('.lms-delivery')).toContainText(/isn’t answering.*LMS user a/, labTime);
+  await expect(teacher.locator('.lms-delivery_lms-delivery')).toContainText(/isn’t answering.*LMS user a/, labTime);
   await server.restart(60_000);
   lms.now = () => Date.now() + 60_000;
   lms.intercept = undefined;
-  await expect(teacher.locator('.lms-delivery')).toContainText(
+  await expect(teacher.locator('.lms-delivery_lms-delivery')).toContainText(
     'Every mark has reached the gradebook of Docker 101',
     labTime,
   );
@@ -85,7 +85,7 @@ test('a teacher confirms before marks stop going to an activity', async ({ page,
   const teacher = await browser.newPage({ serviceWorkers: 'block' });
   await teacher.goto(`${lms.origin}/open?user=t&activity=1`);
   await teacher.getByRole('tab', { name: 'Marks' }).click();
-  const delivery = teacher.locator('.lms-delivery');
+  const delivery = teacher.locator('.lms-delivery_lms-delivery');
   await delivery.getByRole('button', { name: /^I’ve deleted/ }).click(labTime);
   await expect(delivery).toContainText(/isn’t answering.*will stay here/);
   await delivery.getByRole('button', { name: 'Stop sending' }).click();
@@ -99,12 +99,12 @@ test('a frame with storage shows the lesson itself, and offers a window', async 
   const opening = page.waitForEvent('popup');
   await page
     .frameLocator('iframe')
-    .locator('.class-bar')
+    .locator('.class_class-bar')
     .getByRole('button', { name: 'Open in a new window' })
     .click(labTime);
   const large = await opening;
   await large.waitForURL('**/en/jobs/**');
-  await expect(large.locator('.class-bar')).toContainText('LMS user a');
+  await expect(large.locator('.class_class-bar')).toContainText('LMS user a');
 });
 
 test('a tab that forgets its session storage during a login opens one activity after another', async ({
@@ -119,7 +119,7 @@ test('a tab that forgets its session storage during a login opens one activity a
   await page.evaluate(() => localStorage.setItem('swarmbox-lti:abandoned', '1 secret'));
   for (const { id } of lms.activities) {
     await page.goto(`${lms.origin}/open?user=a&activity=${id}`);
-    await expect(page.locator('.class-bar')).toContainText('LMS user a');
+    await expect(page.locator('.class_class-bar')).toContainText('LMS user a');
     expect([new URL(page.url()).pathname, await secrets()]).toEqual([`/en/${id}/`, []]);
   }
 });

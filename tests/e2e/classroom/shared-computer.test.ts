@@ -37,7 +37,7 @@ test('a teacher and two learners take turns, and none can reach or lose what is 
   await page.goto(teachLink(server));
   await page.getByRole('combobox', { name: w.lesson }).selectOption('service-modes');
   await startClass(page);
-  const code = (await page.locator('.code').textContent())!;
+  const code = (await page.locator('.class_code').textContent())!;
   const signedOut = fill(w.noKey, { code });
   const projector = await context.newPage();
   await projector.goto(page.url());
@@ -100,7 +100,7 @@ test('a password is shown to the class only knowingly, and work can be removed a
 
   await page.goto(addressOf(`board/#${teacher.code}.${teacher.key}`));
   await button(page, 'Ann').click();
-  const panel = page.locator('.learner-panel');
+  const panel = page.locator('.learner-panel_learner-panel');
   await expect(panel.locator('.xterm-rows')).toContainText('Sunfl0wer-77x', labTime);
   await expect(panel.getByText('read-only', { exact: true })).toBeVisible();
   await button(page, w.moreForLearner).click();

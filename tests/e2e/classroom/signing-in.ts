@@ -26,7 +26,7 @@ export async function joinAndContinue(page: Page, { isOwnComputer = false } = {}
   await press(page, classWords.en.join);
   await page.getByRole('heading', { name: peopleWords.en.saveLinkFirst }).waitFor();
   if (isOwnComputer) await page.getByLabel(peopleWords.en.rememberMe).check();
-  await page.locator('.my-class .btn.primary').click();
+  await page.locator('.people_my-class .btn.primary').click();
 }
 
 export async function signOut(page: Page): Promise<void> {

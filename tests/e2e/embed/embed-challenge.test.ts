@@ -31,20 +31,20 @@ test('an embedded challenge keeps its cause to itself until it is solved, and st
   expect(await frame.content()).not.toMatch(cause);
 
   await lab!.start();
-  await expect(frame.locator('.symptom')).toContainText('The command gave no error');
-  await frame.locator('.dock .link').click();
-  await expect(frame.locator('.checks')).toContainText('api is running 3 tasks');
-  await expect(frame.locator('.checks li').nth(1)).toBeInViewport({ ratio: 1 });
+  await expect(frame.locator('.challenge-text_symptom')).toContainText('The command gave no error');
+  await frame.locator('.dock_dock .dock_link').click();
+  await expect(frame.locator('.goal_checks')).toContainText('api is running 3 tasks');
+  await expect(frame.locator('.goal_checks li').nth(1)).toBeInViewport({ ratio: 1 });
   await frame.getByRole('button', { name: en.hint, exact: true }).click();
-  await expect(frame.locator('.hints')).toContainText('Troubleshooting step 3');
+  await expect(frame.locator('.goal_hints')).toContainText('Troubleshooting step 3');
   await frame.getByRole('tab', { name: en.cluster }).click();
-  await expect(frame.locator('.map')).toContainText('0/3\u2002Pending');
+  await expect(frame.locator('.machines_map')).toContainText('0/3\u2002Pending');
   expect(await frame.content()).not.toMatch(cause);
 
   await frame.getByRole('button', { name: en.text, exact: true }).click();
   await lab!.type('docker service update -d --constraint-rm node.rule==worker --constraint-add node.role==worker api');
-  await lab!.passTimeUntil(frame.locator('.report'));
-  await expect(frame.locator('.report')).toContainText('The constraint said node.rule');
+  await lab!.passTimeUntil(frame.locator('.challenge-text_report'));
+  await expect(frame.locator('.challenge-text_report')).toContainText('The constraint said node.rule');
   expect(await frame.evaluate(() => localStorage.length)).toBe(0);
   expect(errors).toEqual([]);
 });
@@ -62,11 +62,11 @@ test(
     await expect(guide).toHaveAttribute('href', `${baseURL}/ko/guide/diagnosis/`);
     const worker = frame.getByRole('group', { name: 'swarm-worker1', exact: true });
     await expect(worker).toContainText('Ready');
-    await expect(frame.locator('.faulty')).toHaveCount(0);
+    await expect(frame.locator('.host_faulty')).toHaveCount(0);
     await worker.getByRole('button', { name: commonWords.ko.moreActions.replace('{host}', 'swarm-worker1') }).click();
     await expect(worker.getByRole('combobox', { name: /swarm-worker2/ })).toHaveValue('unknown');
     await worker.getByRole('button', { name: /swarm-worker2.*꽂기/ }).click();
-    await expect(frame.locator('.report')).toContainText(challengeWords.ko.noCommands, labTime);
+    await expect(frame.locator('.challenge-text_report')).toContainText(challengeWords.ko.noCommands, labTime);
   },
 );
 
@@ -82,7 +82,7 @@ test(
     expect(await found()).toEqual([]);
     await embedded!.start();
     await embedded!.type('docker service rollback -d web');
-    await embedded!.passTimeUntil(embedded!.frame.locator('.report'));
+    await embedded!.passTimeUntil(embedded!.frame.locator('.challenge-text_report'));
     expect(await found()).toEqual([]);
   },
 );
@@ -106,7 +106,7 @@ test("a challenge's page shares code that works, and a package", { tag: '@full' 
   await host(code);
   const [lab] = await EmbeddedLab.all(page);
   await lab!.start();
-  await expect(lab!.frame.locator('.symptom')).toBeVisible();
+  await expect(lab!.frame.locator('.challenge-text_symptom')).toBeVisible();
 });
 
 test(
@@ -138,9 +138,9 @@ test(
         await open();
         const [lab] = await EmbeddedLab.all(page);
         await lab!.start();
-        await expect(lab!.frame.locator('.symptom')).toContainText('Nobody can reach the shop.');
+        await expect(lab!.frame.locator('.challenge-text_symptom')).toContainText('Nobody can reach the shop.');
         // This course has no troubleshooting guide.
-        await expect(lab!.frame.locator('.step a')).toHaveCount(0);
+        await expect(lab!.frame.locator('.lesson-text_step a')).toHaveCount(0);
         await lab!.type('docker service scale -d shop=2');
         await lab!.passTimeUntil(lab!.frame.getByText('Someone scaled it to zero.'));
       }

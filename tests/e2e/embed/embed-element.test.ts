@@ -28,7 +28,7 @@ test('properties mean the same as attributes, and run is also a method', async (
     document.querySelector('main')!.append(lab);
   });
   const [lab] = await EmbeddedLab.all(page);
-  await expect(lab!.frame.locator('#poster .host')).toHaveCount(2);
+  await expect(lab!.frame.locator('#poster .host_host')).toHaveCount(2);
   await page.evaluate(`document.querySelector('swarm-lab').run('echo $((6*7))')`);
   await lab!.expectRow(/^kept$/);
   await lab!.expectRow(/^42$/);
@@ -73,6 +73,6 @@ test('a lab fits a column of 320 pixels, and prints commands', async ({ page, sh
   expect(await page.locator('iframe').boundingBox()).toMatchObject({ width: 320, height: 560 });
   expect(await lab!.frame.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBe(0);
   await page.emulateMedia({ media: 'print' });
-  await expect(lab!.frame.locator('.paper').first()).toBeVisible();
+  await expect(lab!.frame.locator('.frame_paper').first()).toBeVisible();
   await expect(lab!.frame.locator('#run')).toBeHidden();
 });

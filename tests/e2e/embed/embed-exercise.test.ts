@@ -43,7 +43,7 @@ test('a page supplies its own exercise, and receives events of what its reader d
   </script>`);
   const [lab] = await EmbeddedLab.all(page);
   await expect(lab!.frame.locator('#title')).toHaveText('Scale the shop');
-  await expect(lab!.frame.locator('#poster .host')).toHaveCount(2);
+  await expect(lab!.frame.locator('#poster .host_host')).toHaveCount(2);
   await expect(lab!.frame.locator('#facts')).toContainText('about 5 min');
   // The set-up has not run yet.
   await expect(lab!.frame.locator('#poster')).not.toContainText('No tasks');
@@ -55,7 +55,7 @@ test('a page supplies its own exercise, and receives events of what its reader d
   await expect
     .poll(async () => (await heard()).at(-1))
     .toEqual(['complete', { step: 'three', left: 0, shown: false, score: 100, answers: [] }]);
-  await expect(lab!.frame.locator('.dock.met')).toBeInViewport();
+  await expect(lab!.frame.locator('.dock_dock.dock_met')).toBeInViewport();
   const types = new Set((await heard()).map(([type]) => type));
   expect([...types].sort()).toEqual(['check', 'complete', 'progress', 'ready', 'size', 'step']);
 
@@ -67,7 +67,7 @@ test('a page supplies its own exercise, and receives events of what its reader d
   await again.start();
   await expect(large.locator('#full')).toBeHidden();
   await expect(large.getByRole('heading', { name: 'Three <b>tasks</b>' })).toBeVisible();
-  await expect(large.locator('.dock.met')).toBeVisible();
+  await expect(large.locator('.dock_dock.dock_met')).toBeVisible();
 });
 
 test(
@@ -88,9 +88,9 @@ test(
     await lab!.start();
     await lab!.type(`echo mine > note; ${steps[0]!.solution[0]}`);
     await expect.poll(() => page.evaluate('completed')).toEqual(['one']);
-    const next = lab!.frame.locator('.step-choice button').last();
+    const next = lab!.frame.locator('.header-controls_step-choice button').last();
     await next.click();
-    await expect(lab!.frame.locator('.step[data-now]')).toHaveAttribute('data-step', 'two');
+    await expect(lab!.frame.locator('.lesson-text_step[data-now]')).toHaveAttribute('data-step', 'two');
     await lab!.type('cat note');
     await lab!.expectRow(/^mine$/);
     expect(await page.evaluate('completed')).toEqual(['one']);
@@ -123,19 +123,19 @@ test('on request, a lab shows the whole lesson: commands, predictions, outputs a
   await host(element(baseURL, '', 'lesson="secrets" text="full"'));
   const [lab] = await EmbeddedLab.all(page);
   await lab!.start();
-  const step = lab!.frame.locator('.step[data-now]');
+  const step = lab!.frame.locator('.lesson-text_step[data-now]');
   await step.locator('dfn > a').first().click();
-  await expect(step.locator('.means').first()).toBeVisible();
+  await expect(step.locator('.prose_means').first()).toBeVisible();
   await page.keyboard.press('Escape');
   // The output answers the prediction, so it appears only once the step is solved.
-  const output = step.locator('.out > pre').first();
-  await step.locator('.quiz label').first().click();
+  const output = step.locator('.prose_out > pre').first();
+  await step.locator('.goal_quiz label').first().click();
   await expect(output).toBeHidden();
   await step.locator('[data-run*="secret create"]').first().click();
   await step.locator('[data-run*="secret inspect"]').first().click();
-  await expect(lab!.frame.locator('.dock.met')).toBeInViewport();
+  await expect(lab!.frame.locator('.dock_dock.dock_met')).toBeInViewport();
   await expect(output).toContainText('my_mysql_password');
-  await expect(step.locator('.verdict .because')).toBeVisible();
+  await expect(step.locator('.goal_verdict .goal_because')).toBeVisible();
   expect(errors).toEqual([]);
 });
 
@@ -169,7 +169,7 @@ test('an exercise reaches a lab whose page comes slowly', { tag: '@full' }, asyn
   await new Promise<void>((resolve) => slow.listen(0, '127.0.0.1', resolve));
   await page.goto(`http://127.0.0.1:${(slow.address() as { port: number }).port}/`);
   const [lab] = await EmbeddedLab.all(page);
-  await expect(lab!.frame.locator('#poster .host')).toHaveCount(2);
+  await expect(lab!.frame.locator('#poster .host_host')).toHaveCount(2);
   slow.close();
 });
 
@@ -196,7 +196,7 @@ test('a lesson’s text scrolls to its explanation, which points at the terminal
   const [lab] = await EmbeddedLab.all(page);
   await lab!.start();
   await lab!.type('docker service create --name myweb --replicas 2 -p 80:80 nginx; docker service ls');
-  await expect(lab!.frame.locator('.own-output')).toBeInViewport(labTime);
+  await expect(lab!.frame.locator('.own-output_own-output')).toBeInViewport(labTime);
   await expect(lab!.frame.locator('.xterm-rows > [data-marked]')).toContainText('replicated');
 });
 
@@ -218,12 +218,12 @@ test("a task's details wait for the answer to its step's question", async ({ pag
   const [lab] = await EmbeddedLab.all(page);
   await lab!.start();
   const { frame } = lab!;
-  const details = frame.locator('.workload-details');
-  await frame.locator('.diagram .host .cell').first().click();
+  const details = frame.locator('.workload-marks_workload-details');
+  await frame.locator('.diagram_diagram .host_host .workload-marks_cell').first().click();
   await expect(details).toContainText('shop.1');
   await expect(details).not.toContainText(/non-zero exit|alpine/);
   await page.keyboard.press('Escape');
   await frame.getByText(options.label).click();
-  await frame.locator('.diagram .host .cell').first().click();
+  await frame.locator('.diagram_diagram .host_host .workload-marks_cell').first().click();
   await expect(details).toContainText(/alpine.*non-zero exit/);
 });

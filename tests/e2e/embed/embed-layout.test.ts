@@ -24,18 +24,18 @@ test(
     await lab.expectRow(/#$/);
     await lab.type('dokcer ps');
     const show = async (view: string): Promise<void> => {
-      const button = page.locator(`.mbar [value=${view}]`);
+      const button = page.locator(`.phone_mbar [value=${view}]`);
       if (await button.isVisible()) await button.click();
     };
     for (const size of [...named, ...(await fc.sample(anySize, { seed: 1, numRuns: 12 }))]) {
       const message = JSON.stringify(size);
       await page.setViewportSize(size);
       await show('text');
-      for (const part of ['.notice.tip', '.dock', '#text'])
+      for (const part of ['.notice_notice.notice_tip', '.dock_dock', '#text'])
         await expect(page.locator(part), message).toBeInViewport({ ratio: 0.95 });
       await expect.poll(async () => (await lab.rows()).length, { message }).toBeGreaterThanOrEqual(8);
       await show('lab');
-      await expect(page.locator('.diagram')).toHaveAttribute('data-diagram');
+      await expect(page.locator('.diagram_diagram')).toHaveAttribute('data-diagram');
       await expect.poll(() => layoutFaults(page.locator('#upper-pane')), { message }).toEqual([]);
     }
   },
@@ -45,9 +45,9 @@ test("in a narrow column, an answer's badge doesn't take the room of its words",
   await page.setViewportSize({ width: 688, height: 420 });
   await page.goto('/embed/v1/en/self-healing/?text=full');
   await new EmbeddedLab(page, page.mainFrame()).start();
-  const answer = page.locator('.step[data-now] .opts label').first();
+  const answer = page.locator('.lesson-text_step[data-now] .goal_opts label').first();
   await answer.click();
-  const [words, badge] = [answer.locator('> span').nth(1), answer.locator('.badge')];
+  const [words, badge] = [answer.locator('> span').nth(1), answer.locator('.badge_badge')];
   await expect(badge).toBeVisible();
   expect((await badge.boundingBox())!.y).toBeGreaterThan((await words.boundingBox())!.y + 10);
 });
@@ -57,9 +57,9 @@ test('in a low frame, the hint on leaving the terminal has room of its own', asy
   await page.goto('/embed/v1/en/nodes/?text=full');
   await new EmbeddedLab(page, page.mainFrame()).start();
   await page.locator('.xterm-screen').first().click();
-  const hint = page.locator('.leave-hint');
+  const hint = page.locator('.terminal_leave-hint');
   await expect(hint).toBeVisible();
   await expect(hint).toBeInViewport({ ratio: 1 });
-  const screens = (await page.locator('.screens').boundingBox())!;
+  const screens = (await page.locator('.terminal_screens').boundingBox())!;
   expect((await hint.boundingBox())!.y).toBeGreaterThanOrEqual(screens.y + screens.height);
 });

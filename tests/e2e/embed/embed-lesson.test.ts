@@ -13,7 +13,7 @@ test('a lesson is read before it starts, grows with its step, and expands', asyn
   await host(column(element(baseURL, '', 'lesson="self-healing" text="full" height="auto"')));
   const [lab] = await EmbeddedLab.all(page);
   const { frame } = lab!;
-  const step = frame.locator('.step[data-now]');
+  const step = frame.locator('.lesson-text_step[data-now]');
   const box = async () => (await page.locator('iframe').boundingBox())!;
   /** The pixels by which the frame is too low or too high for its content. */
   const misfit = (): Promise<number> =>
@@ -22,7 +22,7 @@ test('a lesson is read before it starts, grows with its step, and expands', asyn
       return Math.abs(document.body.offsetHeight - innerHeight) + text.scrollHeight - text.clientHeight;
     });
 
-  await step.locator('.quiz label').first().click();
+  await step.locator('.goal_quiz label').first().click();
   await expect.poll(misfit).toBeLessThan(2);
   expect(paths.filter((path) => /lab\.js|worker|emulator/.test(path))).toEqual([]);
 
@@ -30,21 +30,21 @@ test('a lesson is read before it starts, grows with its step, and expands', asyn
   const run = step.locator('[data-run]').first();
   const line = (await run.getAttribute('data-run'))!;
   await run.click();
-  await expect(frame.locator('.screen:not([hidden]) .xterm-rows')).toContainText(line.slice(0, 20));
-  await expect(step.locator('.quiz label').first()).toContainText('my prediction');
-  await expect(frame.locator('.diagram .host').first()).toBeVisible();
+  await expect(frame.locator('.terminal_screen:not([hidden]) .xterm-rows')).toContainText(line.slice(0, 20));
+  await expect(step.locator('.goal_quiz label').first()).toContainText('my prediction');
+  await expect(frame.locator('.diagram_diagram .host_host').first()).toBeVisible();
   await expect.poll(misfit).toBeLessThan(2);
 
-  await expect(frame.locator('.screens')).toBeInViewport({ ratio: 0.9 });
+  await expect(frame.locator('.terminal_screens')).toBeInViewport({ ratio: 0.9 });
   await expect(run).toBeInViewport();
-  const lower = (await frame.locator('.lab').boundingBox())!;
-  expect((await step.locator('.goal').boundingBox())!.y).toBeGreaterThan(lower.y + lower.height);
+  const lower = (await frame.locator('.work_lab').boundingBox())!;
+  expect((await step.locator('.goal_goal').boundingBox())!.y).toBeGreaterThan(lower.y + lower.height);
 
-  const status = frame.locator('.goal-status');
+  const status = frame.locator('.growing_goal-status');
   await expect(status).toBeInViewport();
   await status.getByRole('button').click();
   await expect(frame.locator('#text :focus')).toBeInViewport();
-  await expect(frame.locator('.screens')).not.toBeInViewport();
+  await expect(frame.locator('.terminal_screens')).not.toBeInViewport();
 
   const { height } = await box();
   await frame.getByRole('button', { name: 'Next step' }).click();
@@ -68,8 +68,8 @@ test.describe('in a short window', () => {
   test.beforeEach(async ({ page, host, baseURL }) => {
     await host(column(element(baseURL, '', 'lesson="rolling-updates" text="full" height="auto"')));
     const frame = page.frameLocator('swarm-lab iframe');
-    await frame.locator('.step[data-now] [data-run]').first().click();
-    await frame.locator('.goal-status.met').getByRole('button').click(labTime);
+    await frame.locator('.lesson-text_step[data-now] [data-run]').first().click();
+    await frame.locator('.growing_goal-status.growing_met').getByRole('button').click(labTime);
   });
 
   async function openMenu(frame: FrameLocator): Promise<void> {
@@ -80,9 +80,9 @@ test.describe('in a short window', () => {
 
   test("a step's second command stays in view with the terminal", async ({ page }) => {
     const frame = page.frameLocator('swarm-lab iframe');
-    const second = frame.locator('.step[data-now] [data-run]').nth(1);
+    const second = frame.locator('.lesson-text_step[data-now] [data-run]').nth(1);
     await second.click();
-    await expect(frame.locator('.screens')).toBeInViewport({ ratio: 0.99 });
+    await expect(frame.locator('.terminal_screens')).toBeInViewport({ ratio: 0.99 });
     await expect(second).toBeInViewport({ ratio: 0.99 });
   });
 
@@ -121,10 +121,10 @@ test('a sandboxed lab has the browser, and loads the editor when it opens', asyn
   await frame.getByRole('button', { name: 'Save' }).click();
 
   await frame.getByRole('tab', { name: 'Browser' }).click();
-  const address = frame.locator('.browser form input');
+  const address = frame.locator('.browser_browser form input');
   await address.fill('192.168.99.101');
   await address.press('Enter');
-  const shown = frame.frameLocator('.browser iframe');
+  const shown = frame.frameLocator('.browser_browser iframe');
   await expect(shown.locator('body')).toHaveText('On');
   await shown.getByRole('link').click();
   await shown.getByRole('textbox').fill('a b');

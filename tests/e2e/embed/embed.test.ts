@@ -91,7 +91,7 @@ test('nothing moves or takes the focus by itself, and Esc then Tab leaves the te
   await lab!.type('echo typed');
   await lab!.expectRow(/^typed$/);
   const inTerminal = (): Promise<boolean> =>
-    lab!.frame.evaluate(() => document.activeElement?.closest('.screen') !== null);
+    lab!.frame.evaluate(() => document.activeElement?.closest('.terminal_screen') !== null);
   expect(await inTerminal()).toBe(true);
   await page.keyboard.press('Escape');
   await page.keyboard.press('Tab');
@@ -104,7 +104,7 @@ test('the mouse wheel scrolls the page until the terminal has the focus', async 
   await lab!.start();
   await lab!.type('seq 200');
   await lab!.expectRow(/^200$/);
-  const box = (await lab!.frame.locator('.screen:not([hidden])').boundingBox())!;
+  const box = (await lab!.frame.locator('.terminal_screen:not([hidden])').boundingBox())!;
   await page.mouse.move(box.x + 50, box.y + 50);
   await page.mouse.wheel(0, -60);
   await expect.poll(async () => (await lab!.rows()).includes('200')).toBe(false);
@@ -152,9 +152,9 @@ for (const [language, colorScheme, width] of [
       await exercise.frame.locator('#run').click();
       // On a phone, the exercise opens with its text, and its terminal is in another view.
       if (width < 600) {
-        await exercise.frame.locator('.dock').waitFor();
+        await exercise.frame.locator('.dock_dock').waitFor();
         expect(await found()).toEqual([]);
-        await exercise.frame.locator('.mbar [value=lab]').click();
+        await exercise.frame.locator('.phone_mbar [value=lab]').click();
       }
       await exercise.expectRow(/^root@swarm-manager:~#$/);
       expect(await found()).toEqual([]);
@@ -210,11 +210,11 @@ test('a page asks its lab for something and gets an answer', async ({ page, host
   await expect(lab!.frame.locator('[data-poster=drain]')).toBeVisible();
   expect(await ask('run()')).toBe('done');
   await lab!.expectRow(/^root@swarm-manager:~#$/);
-  await expect(lab!.frame.locator('.step[data-now]')).toHaveAttribute('data-step', 'drain');
+  await expect(lab!.frame.locator('.lesson-text_step[data-now]')).toHaveAttribute('data-step', 'drain');
   expect(await ask(`goto('label')`)).toBe('done');
-  await expect(lab!.frame.locator('.step[data-now]')).toHaveAttribute('data-step', 'label');
+  await expect(lab!.frame.locator('.lesson-text_step[data-now]')).toHaveAttribute('data-step', 'label');
   expect(await ask('reset()')).toBe('done');
-  await expect(lab!.frame.locator('.step[data-now]')).toHaveAttribute('data-step', 'drain');
+  await expect(lab!.frame.locator('.lesson-text_step[data-now]')).toHaveAttribute('data-step', 'drain');
 });
 
 test('only the page that contains a lab can control it', async ({ page, host, baseURL }) => {

@@ -163,9 +163,9 @@ test(
       // A challenge has three hints, the last of which turns on "Why?".
       if (score === '50')
         for (const name of [en.hint, en.nextHint, en.nextHint, en.solution])
-          await lab!.frame.locator('.btn.hint', { hasText: name }).click();
+          await lab!.frame.locator('.btn.dock_hint', { hasText: name }).click();
       await lab!.type('docker service rollback -d web');
-      await lab!.passTimeUntil(lab!.frame.locator('.report'));
+      await lab!.passTimeUntil(lab!.frame.locator('.challenge-text_report'));
       await expect
         .poll(() => kept(page))
         .toMatchObject({ core: { lesson_status: 'completed', score: { raw: score } }, suspend_data: data });
@@ -224,7 +224,7 @@ test('without a learning system it works, and says that nothing is recorded', as
   await expect(lab!.frame.locator('#cost')).not.toBeEmpty();
   await expect(lab!.frame.locator('#full')).toBeHidden();
   await lab!.start();
-  await expect(lab!.frame.locator('.step[data-now] [data-run]').first()).toBeVisible();
+  await expect(lab!.frame.locator('.lesson-text_step[data-now] [data-run]').first()).toBeVisible();
 });
 
 testOnDisk('an unsent step outlasts a sign-in that clears localStorage, as Moodle’s does', async ({ page }) => {

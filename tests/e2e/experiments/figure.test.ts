@@ -39,7 +39,7 @@ test('on another site, a figure fits its content, and costs a tenth of a lab', a
   const [figure] = await EmbeddedLab.all(page);
   const { frame } = figure!;
   await expect(frame.getByRole('heading', { level: 1 })).toHaveText('How fast can you release?');
-  await expect(frame.locator('.chart')).toBeVisible();
+  await expect(frame.locator('.chart_chart')).toBeVisible();
   expect(await downloaded()).toBeLessThan(sizeOfLab / 10);
   for (const width of [1000, 390]) {
     await page.setViewportSize({ width, height: 700 });
@@ -56,9 +56,9 @@ test('on another site, a figure fits its content, and costs a tenth of a lab', a
   await page.route(/\/experiments\//, (route) => route.abort(), { times: 1 });
   await frame.getByRole('radio', { name: 'start-first' }).press('Space');
   await frame.getByRole('alert').getByRole('button', { name: w.retry }).click();
-  await expect(frame.locator('.experiment-picture')).toHaveAttribute('aria-busy', 'false');
+  await expect(frame.locator('.experiment_experiment-picture')).toHaveAttribute('aria-busy', 'false');
   await frame.getByRole('button', { name: common.why.label }).click();
-  await expect(frame.locator('.why-panel')).toContainText('refused');
+  await expect(frame.locator('.why_why-panel')).toContainText('refused');
   expect(errors.filter((error) => !error.includes('ERR_FAILED'))).toEqual([]);
 });
 
@@ -86,14 +86,14 @@ test('“How Swarm works” plays each figure when it’s reached, unless motion
   await figure.getByRole('button', { name: common.pause }).click();
   await expect(play).toBeVisible();
   await figure.getByRole('slider').press('End');
-  await expect(figure.locator('.sentence')).toContainText('to replace 1 task of shop');
+  await expect(figure.locator('.diagram_sentence')).toContainText('to replace 1 task of shop');
   await figure.getByRole('slider').press('Home');
-  await expect(figure.locator('.chart')).not.toContainText('is Down');
+  await expect(figure.locator('.chart_chart')).not.toContainText('is Down');
   expect(downloads.filter((address) => /emulator|lab\.js/.test(address))).toEqual([]);
 
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.reload();
   await element.scrollIntoViewIfNeeded();
-  await expect(figure.locator('.sentence')).toContainText('to replace 1 task of shop');
+  await expect(figure.locator('.diagram_sentence')).toContainText('to replace 1 task of shop');
   await expect(play).toBeVisible();
 });

@@ -29,7 +29,7 @@ test('an experiment is compared by keyboard and taken over, and the lesson’s l
   await expect(frame.getByRole('radio', { name: 'host' })).toBeChecked();
   await expect(results).toContainText(/192\.168\.99\.101 last run: 10\.0\.0\./);
   await expect(frame.getByRole('list', { name: w.commands }).locator('mark').first()).toHaveText(/mode=host/);
-  expect((await new AxeBuilder({ page }).include('.experiment-dialog').analyze()).violations).toEqual([]);
+  expect((await new AxeBuilder({ page }).include('.card_experiment-dialog').analyze()).violations).toEqual([]);
 
   await page.keyboard.press('Escape');
   await expect(opener).toBeFocused();
@@ -51,16 +51,16 @@ test('an experiment is compared by keyboard and taken over, and the lesson’s l
 
   await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
   await page.emulateMedia({ media: 'print' });
-  await expect(page.locator('.experiment-still [data-diagram]')).toBeVisible();
-  await expect(page.locator('.experiment-still button', { hasText: 'web.1' }).first()).toBeVisible();
-  await expect(page.locator('.experiment-card tbody tr:visible')).toHaveCount(4);
+  await expect(page.locator('.card_experiment-still [data-diagram]')).toBeVisible();
+  await expect(page.locator('.card_experiment-still button', { hasText: 'web.1' }).first()).toBeVisible();
+  await expect(page.locator('.card_experiment-card tbody tr:visible')).toHaveCount(4);
 });
 
 test('on a phone, Back leads from an experiment to its lesson', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 750 });
   await page.goto('/en/ingress/#host-mode');
   await page.locator('html[data-prompt]').waitFor(labTime);
-  const dialog = page.locator('.experiment-dialog');
+  const dialog = page.locator('.card_experiment-dialog');
   const open = () => page.locator('[data-experiment]').dispatchEvent('click');
   await open();
   await expect(dialog).toBeVisible();
@@ -79,7 +79,7 @@ test('without JavaScript, an experiment is a still and a table', async ({ browse
   const page = await (await browser.newContext({ javaScriptEnabled: false })).newPage();
   for (const address of ['/ko/ingress/', '/embed/v1/ko/ingress/which-node/']) {
     await page.goto(address);
-    await expect(page.locator('.experiment-still [data-diagram]')).toBeVisible();
+    await expect(page.locator('.card_experiment-still [data-diagram]')).toBeVisible();
     await expect(page.getByRole('row', { name: /^host .* 192\.168\.99\.101$/ })).toBeVisible();
     await expect(page.locator('[data-experiment]')).toBeHidden();
   }

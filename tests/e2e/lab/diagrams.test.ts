@@ -14,14 +14,15 @@ import { layoutFaults } from '../layout-faults.ts';
 const full = { tag: '@full' };
 test.use({ viewport: { width: 1280, height: 720 } });
 
-const diagramOf = (page: Page): Locator => page.locator('.diagram');
-const sentenceOf = (page: Page): Locator => page.locator('.diagram .diagram-caption > .sentence');
+const diagramOf = (page: Page): Locator => page.locator('.diagram_diagram');
+const sentenceOf = (page: Page): Locator =>
+  page.locator('.diagram_diagram .diagram_diagram-caption > .diagram_sentence');
 const powerButton = (page: Page, host: string, t = en): Locator =>
-  page.locator('.host-state').getByRole('button', { name: fill(t.powerOff, { host }), exact: true });
+  page.locator('.host_host-state').getByRole('button', { name: fill(t.powerOff, { host }), exact: true });
 
 async function choose(page: Page, name: DiagramName): Promise<void> {
   await page.locator('[popovertarget="diagram-menu"]').click();
-  await page.locator('.diagram-choice').nth(diagramNames.indexOf(name)).click();
+  await page.locator('.diagram_diagram-choice').nth(diagramNames.indexOf(name)).click();
   await expect(diagramOf(page)).toHaveAttribute('data-diagram', name);
 }
 
@@ -82,7 +83,7 @@ test('beside a lesson, a lone candidate among five hosts fits below the visitors
   await terminal.run('docker node promote swarm-worker1 swarm-worker2; sleep 10', labTime.timeout);
   await choose(page, 'managers');
   for (const host of ['swarm-worker1', 'swarm-manager']) {
-    await page.locator(`.host[aria-label="${host}"] [popovertarget]`).first().click();
+    await page.locator(`.host_host[aria-label="${host}"] [popovertarget]`).first().click();
     const menu = page.locator(':popover-open');
     await menu.getByRole('button', { name: fill(en.powerOff, { host }), exact: true }).click();
   }
@@ -99,8 +100,8 @@ test('an election is announced, can be watched again, and is undone', async ({ p
   await expect(page.getByRole('status').filter({ hasText: 'was elected leader' })).toHaveCount(1);
   await page.getByRole('button', { name: en.diagrams.again }).click();
   await expect(sentenceOf(page)).toContainText('asks the others for their votes');
-  await expect(page.locator('.wire-dot.played')).toHaveCount(1);
-  await page.locator('.time .undo').click();
+  await expect(page.locator('.wires_wire-dot.wires_played')).toHaveCount(1);
+  await page.locator('.time_time .time_undo').click();
   await expect(diagramOf(page)).toContainText('3 of 3: a majority');
   expect(await violations(page, { within: '#map' })).toEqual([]);
 });
@@ -125,8 +126,8 @@ test('heartbeats have a contrast of 3 to 1 with the swarm behind them, in both t
   for (const colorScheme of ['dark', 'light'] as const) {
     await page.emulateMedia({ colorScheme });
     const both = [
-      await luminanceOf('.wires > svg > path:not([data-tone])', 'stroke'),
-      await luminanceOf('.wires > .enclosure', 'backgroundColor'),
+      await luminanceOf('.wires_wires > svg > path:not([data-tone])', 'stroke'),
+      await luminanceOf('.wires_wires > .wires_enclosure', 'backgroundColor'),
     ];
     expect((Math.max(...both) + 0.05) / (Math.min(...both) + 0.05), colorScheme).toBeGreaterThanOrEqual(3);
   }
@@ -136,7 +137,7 @@ test('with reduced motion, the steps of an event are a numbered list', full, asy
   await page.emulateMedia({ reducedMotion: 'reduce' });
   const terminal = await openFiveHosts(page);
   await terminal.run('docker service create -q --name web --replicas 2 nginx');
-  await expect(page.locator('.event-steps li')).toHaveText([/^1.*created/, /^2.*assigns/, /^3.*start/]);
+  await expect(page.locator('.diagram_event-steps li')).toHaveText([/^1.*created/, /^2.*assigns/, /^3.*start/]);
   await expect(page.getByRole('button', { name: en.diagrams.again })).toBeHidden();
 });
 
@@ -148,14 +149,14 @@ test("a task's details are in their place as soon as they have loaded", async ({
   let release!: () => void;
   const released = new Promise<void>((resolve) => (release = resolve));
   await page.route(/WorkloadDetails/, (route) => released.then(() => route.continue()));
-  await page.locator('.host .cell').click();
+  await page.locator('.host_host .workload-marks_cell').click();
   const popover = page.locator(':popover-open');
   await expect(popover).toHaveText(en.loading);
   // Observers are called in the order of their creation, just before the browser paints.
   await popover.evaluate((panel) => {
     const rightOf = (element: Element): number => element.getBoundingClientRect().right;
     new ResizeObserver(() => {
-      if (panel.querySelector('.workload-details'))
+      if (panel.querySelector('.workload-marks_workload-details'))
         panel.dataset['offset'] ??= String(Math.round(Math.abs(rightOf(panel) - rightOf(panel.parentElement!))));
     }).observe(panel);
   });
@@ -168,13 +169,13 @@ test('Why? stays until the next command, and shows the moment of the cause', asy
   await setSpeed(page, 10);
   await terminal.run('docker service create -q --name web --constraint node.role==worker --replicas 2 nginx');
   await terminal.run('curl localhost:81; sleep 30', labTime.timeout);
-  const buttons = page.locator('.ask-why:visible');
+  const buttons = page.locator('.why_ask-why:visible');
   await expect(buttons).toHaveAccessibleName(/this request/);
   await terminal.run('ssh swarm-worker1 "docker kill \\$(docker ps -q)"; sleep 30', labTime.timeout);
   await expect(buttons).toHaveAccessibleName(/service web/);
 
-  await page.locator('.host[aria-label="swarm-worker1"] .cell').click();
-  await page.locator('.workload-details .earlier', { hasText: 'Failed' }).getByRole('button').click();
+  await page.locator('.host_host[aria-label="swarm-worker1"] .workload-marks_cell').click();
+  await page.locator('.workload-marks_workload-details > b ~ p', { hasText: 'Failed' }).getByRole('button').click();
   await expect(diagramOf(page)).toHaveAttribute('data-past');
   await expect(sentenceOf(page)).toContainText('failed, so the manager is replacing it');
   await page.getByRole('button', { name: en.diagrams.backToNow }).first().click();
@@ -203,9 +204,9 @@ test('a diagnosis is not given away until the learner asks why', full, async ({ 
   await expect(diagramOf(page)).toHaveAttribute('data-diagram', 'networks');
   await expect(diagramOf(page)).not.toContainText(/firewall/i);
   await page.locator('[popovertarget="diagram-menu"]').click();
-  await expect(page.locator('.diagram-choice:enabled')).toHaveCount(0);
+  await expect(page.locator('.diagram_diagram-choice:enabled')).toHaveCount(0);
   await page.keyboard.press('Escape');
-  await page.locator('.diagram-caption .ask-why:visible').click();
+  await page.locator('.diagram_diagram-caption .why_ask-why:visible').click();
   await expect(diagramOf(page)).toContainText(/firewall/i);
 });
 
@@ -224,18 +225,18 @@ test('the table holds back the same cause as the diagram', async ({ page }) => {
   await page.goto('/en/placement/#reserve');
   await new HostTerminal(page, 'swarm-manager').enter();
   await pressInLabMenu(page, en.asTable);
-  const table = page.locator('.cluster-table');
+  const table = page.locator('.cluster-table_cluster-table');
   await expect(table).toContainText('Pending', labTime);
   await expect(table).not.toContainText('no suitable node');
-  await table.locator('.ask-why:visible').first().click();
+  await table.locator('.why_ask-why:visible').first().click();
   await expect(table).toContainText('no suitable node');
 });
 
 test("a lesson's still is only for print", full, async ({ page }) => {
   await page.goto('/en/placement/');
-  await expect(page.locator('.still img')).toBeHidden();
+  await expect(page.locator('.card_still img')).toBeHidden();
   await page.emulateMedia({ media: 'print' });
-  await expect(page.locator('.still img')).toBeVisible();
+  await expect(page.locator('.card_still img')).toBeVisible();
 });
 
 test('an embedded lab shows the diagram that its attribute names', full, async ({ page, baseURL }) => {
@@ -245,7 +246,7 @@ test('an embedded lab shows the diagram that its attribute names', full, async (
   await page.goto(host.address).finally(host.close);
   const lab = (await EmbeddedLab.all(page))[0]!;
   await lab.start();
-  await expect(lab.frame.locator('.diagram')).toContainText('swarm-manager is the only manager');
+  await expect(lab.frame.locator('.diagram_diagram')).toContainText('swarm-manager is the only manager');
 });
 
 test('an embedded lab takes a focus as a property, and keeps the method of that name', async ({ page, baseURL }) => {
@@ -257,7 +258,7 @@ test('an embedded lab takes a focus as a property, and keeps the method of that 
   await page.goto(host.address).finally(host.close);
   const lab = (await EmbeddedLab.all(page))[0]!;
   await lab.start();
-  await expect(lab.frame.locator('.cells > [data-dimmed]')).toContainText('db.1', labTime);
+  await expect(lab.frame.locator('.workloads_cells > [data-dimmed]')).toContainText('db.1', labTime);
   expect(await page.locator('swarm-lab').evaluate((element) => typeof element.focus)).toBe('function');
 });
 
@@ -278,8 +279,8 @@ test('History explains a failed request, and shows an earlier moment while the l
     .focus();
   await page.keyboard.press('ArrowDown');
   await page.keyboard.press('Enter');
-  await page.locator('.chart-line .ask-why').first().click();
-  await expect(page.locator('.why-panel')).toContainText('waiting for the old one to stop');
+  await page.locator('.chart_chart-line .why_ask-why').first().click();
+  await expect(page.locator('.why_why-panel')).toContainText('waiting for the old one to stop');
   await page.keyboard.press('Escape');
 
   await diagramOf(page)

@@ -44,7 +44,7 @@ test('on the front page too, a tap before anything has loaded waits', { tag: '@f
   await page.getByRole('button', { name: demo.openTerminal }).click();
   await release();
   await expect(page.getByRole('button', { name: demo.turnOn })).toBeVisible();
-  await expect(page.locator('.map').getByRole('group', { name: 'swarm-worker1', exact: true })).toContainText(
+  await expect(page.locator('.machines_map').getByRole('group', { name: 'swarm-worker1', exact: true })).toContainText(
     'Powered off',
   );
   await new HostTerminal(page, 'swarm-manager').enter();
@@ -59,7 +59,7 @@ test('keys that are typed before the terminal has loaded reach the shell in orde
   await manager.type('echo earlu');
   await manager.press('Backspace');
   await manager.type('y; ec');
-  await expect(manager.screen.locator('.starting-notice')).toHaveText(`${en.starting} echo early; ec`);
+  await expect(manager.screen.locator('.terminal_starting-notice')).toHaveText(`${en.starting} echo early; ec`);
   await release();
   await expect.poll(() => manager.lastRow()).toContain(`${manager.prompt} echo early; ec`);
   // The prompt appears once, not also above the typed line.
@@ -78,12 +78,12 @@ test('the terminal takes a command while the emulator is still being fetched', {
   await manager.type('hostname');
   await expect(page.locator('html')).not.toHaveClass(/starting/);
   await expect(page.locator('astro-island[ssr]')).toHaveCount(0);
-  await expect(page.locator('.preparing .keys')).toHaveText('hostname');
+  await expect(page.locator('.terminal_preparing .terminal_keys')).toHaveText('hostname');
   await manager.press('Enter');
   await release();
   const lines = [`${manager.prompt} hostname`, 'swarm-manager', manager.prompt];
   await expect.poll(async () => (await manager.rows()).slice(0, 3)).toEqual(lines);
-  await expect(manager.screen.locator('.starting-notice')).toBeHidden();
+  await expect(manager.screen.locator('.terminal_starting-notice')).toBeHidden();
   // The terminal has the focus, so typed keys reach it.
   await manager.type('echo on');
   await manager.submit('echo on');
@@ -115,7 +115,7 @@ test('buttons of a step that are pressed before the lesson is there take effect 
   await page.getByRole('button', { name: en.skip }).click();
   await expect(page.locator('[data-step="scale-up"]')).toBeVisible();
   await chooseInDock(page, en.back);
-  await expect(goal.locator('.hints > li')).toHaveCount(1);
+  await expect(goal.locator('.goal_hints > li')).toHaveCount(1);
 });
 
 test(
@@ -125,7 +125,7 @@ test(
     await context.grantPermissions(['clipboard-read', 'clipboard-write']);
     const release = await hold(page, lessons);
     await page.goto('/en/service-modes/', { waitUntil: 'commit' });
-    const block = page.locator('[data-step="replicated"] .cmd').first();
+    const block = page.locator('[data-step="replicated"] .command-block_cmd').first();
     await block.getByRole('button', { name: en.copy, exact: true }).click();
     await release();
     const clip = (): Promise<string> => page.evaluate(() => navigator.clipboard.readText());

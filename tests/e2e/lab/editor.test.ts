@@ -33,10 +33,10 @@ test.describe('in Korean', () => {
     });
     await field.focus();
     await page.keyboard.type('services: {}\n');
-    await expect(page.locator('.editor')).toContainText(t.notSaved);
+    await expect(page.locator('.browser_editor')).toContainText(t.notSaved);
     await expect(files(page, t).getByRole('button', { name: /^stack\.yml/ })).toBeVisible();
     await page.keyboard.press('Control+s');
-    await expect(page.locator('.editor')).toContainText(t.savesHere);
+    await expect(page.locator('.browser_editor')).toContainText(t.savesHere);
     expect(await violations(page, { within: '#map' })).toEqual([]);
     expect(await manager.output('cat stack.yml')).toMatch(/^services: \{\}/);
     // The editor shows changes by commands without an action of the learner.
@@ -77,7 +77,7 @@ test.describe('in Korean', () => {
     await page.keyboard.press('Escape');
     // The message that Docker will print.
     const message = 'services.web Additional property imagee is not allowed';
-    await expect(page.locator('.editor .wrong')).toHaveText(`4: ${message}`);
+    await expect(page.locator('.browser_editor .browser_wrong')).toHaveText(`4: ${message}`);
     await expect(page.locator('.squiggly-error')).toBeVisible();
     expect(await violations(page, { within: '#map' })).toEqual([]);
     await page.getByText('image', { exact: true }).hover();
@@ -97,7 +97,9 @@ test.describe('in Korean', () => {
     await expect(stackFile.getByRole('img', { name: t.notSaved })).toBeVisible();
 
     await manager.run('docker stack deploy -c shop.yml shop');
-    await expect(page.locator('.tip')).toContainText(fill(t.readsSaved, { path: '/root/shop.yml' }).split('`')[0]!);
+    await expect(page.locator('.notice_tip')).toContainText(
+      fill(t.readsSaved, { path: '/root/shop.yml' }).split('`')[0]!,
+    );
 
     await files(page, t).getByRole('button', { name: 'page.txt' }).click();
     await expect(text(page)).not.toContainText('# mine');
@@ -169,11 +171,11 @@ test('the first step of the last lesson is solved in the editor', { tag: '@full'
   await find('networks: []');
   await page.keyboard.type('networks: [front, back]');
   await page.keyboard.press('Control+s');
-  await expect(page.locator('.editor')).toContainText(en.savesHere);
+  await expect(page.locator('.browser_editor')).toContainText(en.savesHere);
   await chooseSpeed(page, 100);
   await manager.run('docker stack deploy -c app.yml app');
   const goal = page.locator('[data-step="write"]').getByRole('region', { name: en.goal });
-  await expect(goal).toHaveClass(/\bmet\b/);
+  await expect(goal).toHaveClass(/_met\b/);
 });
 
 test('a phone has a light editor', { tag: '@full' }, async ({ browser, baseURL }) => {
@@ -212,12 +214,14 @@ test(
         },
         [name, [...bytes]] as const,
       );
-      await page.locator('.editor .file-area').dispatchEvent('drop', { dataTransfer: transfer });
+      await page.locator('.browser_editor .browser_file-area').dispatchEvent('drop', { dataTransfer: transfer });
     };
     await drop('notes.txt', [0xff, 0xfe, 0x74, 0xc7, 0x84, 0xb9, 0x0a, 0]);
     await expect(text(page)).toHaveText('이름');
     expect(await manager.output('cat notes.txt')).toBe('이름');
     await drop('old.txt', [0xc0, 0xcc, 0xb8, 0xa7, 0xc0, 0xba, 0x20, 0xb0, 0xaa]);
-    await expect(page.locator('.editor')).toContainText("old.txt doesn't look like a text file. Save it as UTF-8");
+    await expect(page.locator('.browser_editor')).toContainText(
+      "old.txt doesn't look like a text file. Save it as UTF-8",
+    );
   },
 );

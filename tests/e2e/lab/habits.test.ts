@@ -50,7 +50,7 @@ test(
     });
     const manager = await openLesson(page);
     await manager.enter();
-    const block = page.locator('[data-step="replicated"] .cmd').first();
+    const block = page.locator('[data-step="replicated"] .command-block_cmd').first();
     const copy = block.getByRole('button', { name: en.copy, exact: true });
     await copy.click();
     const clip = (): Promise<string> =>
@@ -87,6 +87,6 @@ test('a command that is typed on arrival or after a click on a button goes to th
   await dockOf(page).getByRole('button', { name: en.hint }).click();
   await page.keyboard.type('echo after hint');
   await release();
-  await expect(page.locator('.step[data-now] .hints > li')).toHaveCount(1);
+  await expect(page.locator('.lesson-text_step[data-now] .goal_hints > li')).toHaveCount(1);
   await manager.submit('echo after hint');
 });

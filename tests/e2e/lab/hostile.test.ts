@@ -14,9 +14,9 @@ async function expectUsablePage({ page, screen }: HostTerminal): Promise<void> {
     for (let frame = 0; frame < 10; frame++) await new Promise(requestAnimationFrame);
   });
   await pressInTerminalMenu(page, en.transcript);
-  await expect(page.locator('.transcript')).toBeVisible();
+  await expect(page.locator('.terminal_transcript')).toBeVisible();
   await page.getByRole('button', { name: en.closeTranscript }).click();
-  await expect(page.locator('.transcript')).toHaveCount(0);
+  await expect(page.locator('.terminal_transcript')).toHaveCount(0);
   await screen.click();
 }
 

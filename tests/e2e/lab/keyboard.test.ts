@@ -29,7 +29,7 @@ test('the transcript has the output of every command, also without a newline at 
 test('forced colours keep the progress and the chosen tab visible', async () => {
   const { page } = await lesson();
   await page.emulateMedia({ forcedColors: 'active' });
-  const bar = page.locator('.step[data-now] .steps i');
+  const bar = page.locator('.lesson-text_step[data-now] .step-bars_steps i');
   const border = (index: number): Promise<string> =>
     bar.nth(index).evaluate((each) => getComputedStyle(each).borderTop);
   expect(await border(0)).not.toBe(await border(1));
@@ -45,7 +45,7 @@ test('the focus goes to what is near when its task on the map is removed', { tag
   const terminal = await lesson();
   const { page } = terminal;
   await terminal.run(create('web'));
-  const task = page.locator('.host .cell').first();
+  const task = page.locator('.host_host .workload-marks_cell').first();
   await expect(task).toContainText('web.1');
   await terminal.run('sleep 600 && docker service rm web &');
   await task.focus();
@@ -53,20 +53,20 @@ test('the focus goes to what is near when its task on the map is removed', { tag
   await setSpeed(page, 1000);
   await expect(task).toBeHidden();
   await setSpeed(page, 1);
-  await expect(page.locator('.host h3').first()).toBeFocused();
+  await expect(page.locator('.host_host h3').first()).toBeFocused();
   await page.keyboard.press('ArrowRight');
-  await expect(page.locator('.host h3').nth(1)).toBeFocused();
+  await expect(page.locator('.host_host h3').nth(1)).toBeFocused();
 });
 
 test('Tab still reaches the map after the task that had the focus last was removed', async () => {
   const terminal = await lesson();
   const { page } = terminal;
   await terminal.run(create('web'));
-  const task = page.locator('.host .cell').first();
+  const task = page.locator('.host_host .workload-marks_cell').first();
   await task.focus();
   await terminal.run('docker service rm web');
   await expect(task).toBeHidden();
-  await expect(page.locator('.map [data-target][tabindex="0"]')).toHaveCount(1);
+  await expect(page.locator('.machines_map [data-target][tabindex="0"]')).toHaveCount(1);
 });
 
 test('the focus goes to the heading of the next step', { tag: '@full' }, async () => {
@@ -85,12 +85,12 @@ test('the whole lesson is printed, with its title and without buttons, dark on l
     await page.setViewportSize({ width, height: 1000 });
     const title = (await page.getByRole('heading', { level: 1 }).boundingBox())!;
     expect(title.width).toBeGreaterThan(100);
-    for (const step of await page.locator('.step').all()) await expect(step).toBeVisible();
-    await expect(page.locator('button:visible, .lab:visible')).toHaveCount(0);
+    for (const step of await page.locator('.lesson-text_step').all()) await expect(step).toBeVisible();
+    await expect(page.locator('button:visible, .work_lab:visible')).toHaveCount(0);
     const height = await page.evaluate(() => document.documentElement.scrollHeight);
-    expect((await page.locator('.step').last().boundingBox())!.y).toBeLessThan(height);
+    expect((await page.locator('.lesson-text_step').last().boundingBox())!.y).toBeLessThan(height);
     expect(height).toBeGreaterThan(3000);
-    await expect(page.locator('.step h2').first()).toHaveCSS('color', 'rgb(21, 32, 38)');
+    await expect(page.locator('.lesson-text_step h2').first()).toHaveCSS('color', 'rgb(21, 32, 38)');
   }
 });
 
@@ -109,7 +109,7 @@ test('keys go along the timeline and open an earlier lab, and the focus stays', 
     );
   }
   await expect(timeline).toBeFocused();
-  expect(await violations(page, { within: '.time' })).toEqual([]);
+  expect(await violations(page, { within: '.time_time' })).toEqual([]);
   await terminal.enter();
   expect(await terminal.output('docker service ls -q')).toBe('');
 
@@ -118,7 +118,7 @@ test('keys go along the timeline and open an earlier lab, and the focus stays', 
   await menu.press('Space');
   const earlier = page.getByRole('group', { name: w.earlier }).getByRole('button').first();
   await earlier.focus();
-  expect(await violations(page, { within: '.time' })).toEqual([]);
+  expect(await violations(page, { within: '.time_time' })).toEqual([]);
   await earlier.press('Enter');
   await expect(menu).toBeFocused();
   await terminal.enter();
@@ -128,7 +128,7 @@ test('keys go along the timeline and open an earlier lab, and the focus stays', 
 test('a command can be typed right after the skip link, and Alt+Enter leads on', async ({ page }) => {
   const terminal = await openLesson(page);
   await terminal.expectPrompt();
-  await page.locator('.skip a[href="#screens"]').press('Enter');
+  await page.locator('.skip-links_skip a[href="#screens"]').press('Enter');
   await terminal.type('docker service create -d --name myweb --replicas 2 -p 80:80 nginx\n');
   await expect(forwardButton(page)).toBeVisible();
   await terminal.press('Alt+Enter');

@@ -8,7 +8,7 @@ import { HostTerminal } from '../host-terminal.ts';
 /** The names below an element of which more than the prefix is cut off. */
 const cutNames = (within: Locator): Promise<string[]> =>
   within
-    .locator('.short-name > .clip')
+    .locator('.short-name_short-name > .clip')
     .evaluateAll((stems) => stems.flatMap((stem) => (stem.scrollWidth > stem.clientWidth ? stem.textContent : [])));
 
 test(
@@ -20,8 +20,8 @@ test(
     const manager = new HostTerminal(page, 'swarm-manager');
     await manager.enter();
     await manager.run('for s in vote result; do docker service create -d --name votes_$s nginx; done');
-    await expect(page.locator('.cell [data-look=new]')).toHaveCount(2);
-    await expect(page.locator('.cell .who b')).toHaveText([/^votes_/, /^votes_/]);
+    await expect(page.locator('.workload-marks_cell [data-look=new]')).toHaveCount(2);
+    await expect(page.locator('.workload-marks_cell .workloads_who b')).toHaveText([/^votes_/, /^votes_/]);
 
     const host = page.getByRole('group', { name: 'swarm-worker1', exact: true });
     const drain = host.getByRole('button', { name: fill(en.drain, { host: 'swarm-worker1' }) });
@@ -29,25 +29,25 @@ test(
     await expect(host.getByRole('button', { name: en.fillDisk })).toBeInViewport({ ratio: 1 });
     expect(await violations(page, { within: '#map' })).toEqual([]);
     await drain.click();
-    await expect(host.locator('.host-state')).toContainText('Drain');
+    await expect(host.locator('.host_host-state')).toContainText('Drain');
     await page.keyboard.press('Escape');
     await expect(host.getByRole('button', { name: en.fillDisk })).toBeHidden();
 
     const now = page.getByRole('button', { name: w.now, exact: true });
     await expect(now).toBeDisabled();
     await page.getByRole('slider', { name: w.label }).press('Home');
-    await expect(page.locator('.cell')).toHaveCount(0);
+    await expect(page.locator('.workload-marks_cell')).toHaveCount(0);
     await now.click();
-    await expect(host.locator('.host-state')).toContainText('Drain');
+    await expect(host.locator('.host_host-state')).toContainText('Drain');
     await expect(now).toBeDisabled();
 
     for (let width = 1280; width > 900; width -= 16) {
       await page.setViewportSize({ width, height: 800 });
-      expect(await cutNames(page.locator('.lab')), `at ${width} px`).toEqual([]);
+      expect(await cutNames(page.locator('.work_lab')), `at ${width} px`).toEqual([]);
       await expect(page.getByRole('button', { name: en.labMenu })).toBeInViewport({ ratio: 1 });
     }
     await page.setViewportSize({ width: 390, height: 844 });
-    await page.locator('.mbar').getByRole('button', { name: en.lab }).click();
+    await page.locator('.phone_mbar').getByRole('button', { name: en.lab }).click();
     await page.getByRole('combobox', { name: en.allHosts }).selectOption('swarm-worker2');
     await expect(page.getByRole('tab', { name: 'swarm-worker2' })).toBeInViewport({ ratio: 0.9 });
   },

@@ -31,18 +31,18 @@ test.describe('in Korean', () => {
     const address = page.getByRole('textbox', { name: t.address });
     await address.fill('swarm-worker1');
     await address.press('Enter');
-    await expect(page.frameLocator('.browser iframe').getByRole('heading')).toHaveText('Welcome to nginx!');
+    await expect(page.frameLocator('.browser_browser iframe').getByRole('heading')).toHaveText('Welcome to nginx!');
     await page.getByRole('button', { name: fill(t.times, { n: 10 }) }).click();
-    const shares = page.locator('.shares li');
+    const shares = page.locator('.browser_shares li');
     await expect(shares).toHaveCount(3);
     await expect
       .poll(async () => (await shares.locator('.num').allTextContents()).reduce((sum, n) => sum + Number(n), 0))
       .toBe(10);
     for (const n of await shares.locator('.num').allTextContents()) expect([3, 4]).toContain(Number(n));
-    const answers = page.locator('.browser aside');
+    const answers = page.locator('.browser_browser aside');
     expect(await answers.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0);
     // The frame of the page allows no scripts, so axe cannot run there.
-    expect(await violations(page, { within: '#map', without: '.browser iframe' })).toEqual([]);
+    expect(await violations(page, { within: '#map', without: '.browser_browser iframe' })).toEqual([]);
 
     await page.getByRole('button', { name: fill(t.showPath, { n: 11 }) }).click();
     const path = page.getByRole('list', { name: t.requestPath });
@@ -52,7 +52,7 @@ test.describe('in Korean', () => {
     await expect(path).toContainText(/web\.\d @ swarm-/);
     await page.getByRole('tab', { name: t.cluster, exact: true }).click();
     await page.evaluate(() => document.labPage!.diagrams.choose('networks'));
-    await expect(page.locator('.diagram')).toContainText('swarm-worker1:80');
+    await expect(page.locator('.diagram_diagram')).toContainText('swarm-worker1:80');
 
     await page.getByRole('tab', { name: t.browser, exact: true }).click();
     await address.fill('http://192.168.99.101:81/');
@@ -70,7 +70,7 @@ test.describe('in Korean', () => {
       await pressInTerminalMenu(page, t.shortcuts);
       const list = page.getByRole('dialog', { name: t.shortcuts });
       await expect(list).toContainText('Alt 1');
-      expect(await violations(page, { within: '.keys-list' })).toEqual([]);
+      expect(await violations(page, { within: '.top_keys-list' })).toEqual([]);
       await page.keyboard.press('Escape');
       await expect(list).toBeHidden();
 
@@ -91,7 +91,7 @@ test.describe('in Korean', () => {
       await link.hover();
       await meaning.click();
       await expect(page).toHaveURL(new RegExp(`/${language}/glossary/#global$`));
-      await expect(page.locator('.glossary :target')).toBeVisible();
+      await expect(page.locator('.page_glossary :target')).toBeVisible();
       expect(await violations(page)).toEqual([]);
     },
   );
@@ -102,11 +102,11 @@ test(
   { tag: '@full' },
   async ({ page }) => {
     const manager = await open(page, 'en', 'ingress/#any-door');
-    const shown = page.frameLocator('.browser iframe').locator('body');
+    const shown = page.frameLocator('.browser_browser iframe').locator('body');
     const address = page.getByRole('textbox', { name: en.address });
     await page.getByRole('tab', { name: en.browser, exact: true }).click();
     await expect(shown).toContainText('Hello');
-    await expect(page.locator('.statusline')).toContainText(en.openedByItself);
+    await expect(page.locator('.browser_statusline')).toContainText(en.openedByItself);
     await expect(dockOf(page)).toContainText('port 80 on swarm-manager yet');
     await address.press('Enter');
     await expect(dockOf(page)).toContainText('port 80 on swarm-worker1 yet');
@@ -116,7 +116,7 @@ test(
     await manager.enter();
     await page.getByRole('tab', { name: en.browser, exact: true }).click();
     await manager.run('docker service create --name web -p 8080:80 nginx');
-    await expect(page.frameLocator('.browser iframe').getByRole('heading')).toHaveText('Welcome to nginx!');
+    await expect(page.frameLocator('.browser_browser iframe').getByRole('heading')).toHaveText('Welcome to nginx!');
     await expect(address).toHaveValue(/:8080\/$/);
     expect(await manager.screen.evaluate((screen) => screen.contains(document.activeElement))).toBe(true);
 
@@ -139,9 +139,9 @@ test('one Undo takes back a change of a link', async ({ page }) => {
   await link.selectOption('oneWay');
   await expect(link).toHaveValue('oneWay');
   await page.getByRole('button', { name: `${en.undo}: ` }).click();
-  await expect(page.locator('.preparing')).toHaveCount(0);
+  await expect(page.locator('.terminal_preparing')).toHaveCount(0);
   // Whatever is typed next goes to the terminal, where Enter can't undo more.
-  await expect(page.locator('.screen:not([hidden]) textarea')).toBeFocused();
+  await expect(page.locator('.terminal_screen:not([hidden]) textarea')).toBeFocused();
   await tools.click();
   await expect(link).toHaveValue('slow');
 });
@@ -149,19 +149,19 @@ test('one Undo takes back a change of a link', async ({ page }) => {
 test('an output that answers a prediction is hidden until its command has run', async ({ page }) => {
   await page.goto('/en/service-modes/#new-node');
   const step = page.locator('[data-step="new-node"]');
-  const output = step.locator('.out pre').first();
-  await expect(step.locator('.quiz.open')).toBeVisible();
+  const output = step.locator('.prose_out pre').first();
+  await expect(step.locator('.goal_quiz.prose_open')).toBeVisible();
   await expect(output).toBeHidden();
   // Our lessons show such outputs only after the step is solved, but an author may put one right below the prediction.
   await step.evaluate((section) =>
-    section.querySelector('.quiz')!.parentElement!.after(section.querySelector('.out')!),
+    section.querySelector('.goal_quiz')!.parentElement!.after(section.querySelector('.prose_out')!),
   );
-  await expect(step.locator('.out')).toBeVisible();
+  await expect(step.locator('.prose_out')).toBeVisible();
   await expect(output).toBeHidden();
-  await step.locator('.quiz label').first().click();
-  await expect(step.locator('.quiz label').first()).toHaveClass(/on/);
+  await step.locator('.goal_quiz label').first().click();
+  await expect(step.locator('.goal_quiz label').first()).toHaveClass(/_on\b/);
   await expect(output).toBeHidden();
-  await step.locator('astro-island:has(.quiz) ~ * [data-run]').first().click();
+  await step.locator('astro-island:has(.goal_quiz) ~ * [data-run]').first().click();
   await expect(output).toBeVisible();
 });
 
@@ -169,25 +169,25 @@ test('an answer that is picked before its script has loaded counts afterwards', 
   const release = await hold(page, /PredictBox\..*\.js$/);
   await page.goto('/en/service-modes/#new-node');
   const step = page.locator('[data-step="new-node"]');
-  await step.locator('.quiz label').first().click();
-  await expect(step.locator('astro-island[ssr] .quiz')).toBeVisible();
+  await step.locator('.goal_quiz label').first().click();
+  await expect(step.locator('astro-island[ssr] .goal_quiz')).toBeVisible();
   await release();
-  await expect(step.locator('.quiz label').first()).toHaveClass(/on/);
-  await expect(step.locator('.quiz')).not.toHaveClass(/\bopen\b/);
+  await expect(step.locator('.goal_quiz label').first()).toHaveClass(/_on\b/);
+  await expect(step.locator('.goal_quiz')).not.toHaveClass(/_open\b/);
 });
 
 test('an answer that is picked before the lesson has loaded stays', { tag: '@full' }, async ({ page }) => {
   const release = await hold(page, lessons);
   await page.goto('/en/service-modes/#new-node', { waitUntil: 'commit' });
   const step = page.locator('[data-step="new-node"]');
-  await step.locator('.quiz label').first().click();
+  await step.locator('.goal_quiz label').first().click();
   await release();
   // The page prepares the step after the lesson has loaded.
   await expect(page.locator('.xterm-rows').first()).toContainText('root@swarm-manager:~#');
-  await expect(step.locator('.quiz label').first()).toHaveClass(/on/);
-  await expect(step.locator('.quiz')).not.toHaveClass(/\bopen\b/);
+  await expect(step.locator('.goal_quiz label').first()).toHaveClass(/_on\b/);
+  await expect(step.locator('.goal_quiz')).not.toHaveClass(/_open\b/);
   await page.reload();
-  await expect(step.locator('.quiz label').first()).toHaveClass(/on/);
+  await expect(step.locator('.goal_quiz label').first()).toHaveClass(/_on\b/);
 });
 
 test('the sizes of the panes are the same after a reload', { tag: '@full' }, async ({ page }) => {
@@ -211,14 +211,14 @@ test('the timeline stays where its knob is let go, however fast it was dragged',
   const manager = new HostTerminal(page, 'swarm-manager');
   await manager.enter();
   for (const word of ['one', 'two', 'three', 'four', 'five']) await manager.run(`echo ${word}`);
-  await expect(page.locator('.scrub .mk')).toHaveCount(5);
-  const { x, y, width, height } = (await page.locator('.scrub .rail').boundingBox())!;
-  const third = (await page.locator('.scrub .mk').nth(2).boundingBox())!;
+  await expect(page.locator('.timeline_scrub .timeline_mk')).toHaveCount(5);
+  const { x, y, width, height } = (await page.locator('.timeline_scrub .timeline_rail').boundingBox())!;
+  const third = (await page.locator('.timeline_scrub .timeline_mk').nth(2).boundingBox())!;
   await page.mouse.move(x + width - 2, y + height / 2);
   await page.mouse.down();
   await page.mouse.move(third.x + third.width / 2 - 3, y + height / 2, { steps: 30 });
   await page.mouse.up();
-  await expect(page.locator('.preparing')).toHaveCount(0);
+  await expect(page.locator('.terminal_preparing')).toHaveCount(0);
   await expect.poll(() => manager.text()).toMatch(/^one$(?![^]*three)/m);
-  await expect(page.locator('.scrub .tip')).toContainText('echo two');
+  await expect(page.locator('.timeline_scrub .timeline_tip')).toContainText('echo two');
 });

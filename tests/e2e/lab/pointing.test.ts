@@ -10,8 +10,9 @@ const create = 'docker service create -d --name myweb --replicas 2 nginx';
 const list = "docker service ps --format 'table {{.Name}}\\t{{.Node}}\\t{{.DesiredState}}' myweb";
 
 const rowsWith = (page: Page, text: RegExp): Locator =>
-  page.locator('.screen:not([hidden]) .xterm-rows > div').filter({ hasText: text });
-const task = (page: Page, name: string): Locator => page.locator(`#map .cell:has([aria-label^="${name} "])`);
+  page.locator('.terminal_screen:not([hidden]) .xterm-rows > div').filter({ hasText: text });
+const task = (page: Page, name: string): Locator =>
+  page.locator(`#map .workload-marks_cell:has([aria-label^="${name} "])`);
 const highlighted = (page: Page): Promise<string[]> =>
   page.evaluate(() => [...(CSS.highlights.get('pointed') ?? [])].map(String));
 
@@ -37,7 +38,7 @@ test('the terminal, the text and the picture point at each other, and a task off
   await expect(marked).toHaveText(/^myweb\.2/);
   await page.mouse.move(0, 0);
   await manager.press('Alt+ArrowUp', 'Alt+ArrowUp');
-  await expect(page.locator('#map .cell[data-lit]')).toHaveAccessibleName(/^myweb\.1 /);
+  await expect(page.locator('#map .workload-marks_cell[data-lit]')).toHaveAccessibleName(/^myweb\.1 /);
   await manager.press('Escape');
   await expect(marked).toHaveCount(0);
 
@@ -45,10 +46,10 @@ test('the terminal, the text and the picture point at each other, and a task off
     .locator('#replicated p code', { hasText: /^myweb$/ })
     .first()
     .hover();
-  await expect(page.locator('#map .cell[data-lit]')).toHaveCount(2);
+  await expect(page.locator('#map .workload-marks_cell[data-lit]')).toHaveCount(2);
   expect(await highlighted(page)).toContain('myweb');
   await pressInTerminalMenu(page, en.transcript);
-  await page.locator('.transcript td', { hasText: 'myweb.2' }).hover();
+  await page.locator('.terminal_transcript td', { hasText: 'myweb.2' }).hover();
   await expect(task(page, 'myweb.2')).toHaveAttribute('data-lit');
   expect(await highlighted(page)).toContain('myweb.2');
 
@@ -56,8 +57,8 @@ test('the terminal, the text and the picture point at each other, and a task off
     await onWorker.click();
     await page.getByRole('button', { name: purpose }).click();
   };
-  const onWorker = page.locator('#map .host:not([aria-label=swarm-manager]) .cell').first();
-  const host = await onWorker.evaluate((cell) => cell.closest('.host')!.ariaLabel!);
+  const onWorker = page.locator('#map .host_host:not([aria-label=swarm-manager]) .workload-marks_cell').first();
+  const host = await onWorker.evaluate((cell) => cell.closest('.host_host')!.ariaLabel!);
   await choose(w.purposes.shell);
   await expect.poll(() => new HostTerminal(page, host).text()).toMatch(/# docker exec -it myweb\.\d\.\w+ sh\s*$/);
   await choose(w.purposes.inspect);
@@ -66,7 +67,7 @@ test('the terminal, the text and the picture point at each other, and a task off
   await expect.poll(() => manager.lastRow()).toMatch(/# docker service logs \w{12}$/);
   await manager.type(' -t');
   await choose(w.purposes.inspect);
-  await expect(page.locator('.notice', { hasText: notices.draftWaits })).toBeVisible();
+  await expect(page.locator('.notice_notice', { hasText: notices.draftWaits })).toBeVisible();
   await expect.poll(() => manager.lastRow()).toMatch(/ logs \w{12} -t$/);
 });
 
@@ -121,7 +122,7 @@ test("a bare ID leads nowhere until the step's question is answered", async ({ p
   const manager = new HostTerminal(page, 'swarm-manager');
   await manager.enter();
   await manager.run("sed -i 's/replicas: 2/replicas: 4/' shop.yml; docker stack deploy -c shop.yml shop");
-  await expect(page.locator('.step[data-now] .goal.met')).toBeAttached(labTime);
+  await expect(page.locator('.lesson-text_step[data-now] .goal_goal.goal_met')).toBeAttached(labTime);
   await manager.run("clear; docker service ps --format '{{.Name}}\\n{{.ID}}' shop_web | head -2");
   const marked = manager.screen.locator('[data-pointed]').filter({ hasText: /^shop_web\.1/ });
   const pointAtId = async (): Promise<void> => {
@@ -131,7 +132,7 @@ test("a bare ID leads nowhere until the step's question is answered", async ({ p
   };
   await pointAtId();
   await expect(marked).toHaveCount(0);
-  await page.locator('.step[data-now] .explain [data-right] label').click();
+  await page.locator('.lesson-text_step[data-now] .explain_explain [data-right] label').click();
   await pointAtId();
   await expect(manager.screen.locator('[data-pointed]').filter({ hasText: /^[a-z\d]{12}/ })).toHaveCount(1);
 });
@@ -143,7 +144,7 @@ test.describe('on a phone', () => {
     { tag: '@full' },
     async ({ page }) => {
       const manager = await openTerminal(page);
-      const field = page.locator('.phone-input input');
+      const field = page.locator('.typing_phone-input input');
       await send(page, `${create.replace(' -d', ' -q')}; ${list}`);
       await closeKeyboard(page);
       await expect(rowsWith(page, /^myweb\.2/)).toBeVisible(labTime);

@@ -29,10 +29,10 @@ test('a lab rests until the next key and then says for how long, unless the lear
     await spendBudget(page);
     await expect(sign).toBeVisible();
   };
-  const box = await page.locator('.screens').boundingBox();
+  const box = await page.locator('.terminal_screens').boundingBox();
   await letRest();
-  expect(await page.locator('.screens').boundingBox()).toEqual(box);
-  expect(await violations(page, { within: '.resting' })).toEqual([]);
+  expect(await page.locator('.terminal_screens').boundingBox()).toEqual(box);
+  expect(await violations(page, { within: '.terminal_resting' })).toEqual([]);
 
   await page.clock.setFixedTime(Date.now() + 10 * 60_000);
   expect(await terminal.output('echo awake')).toContain('awake');
@@ -45,7 +45,7 @@ test('a lab rests until the next key and then says for how long, unless the lear
   await letRest();
   await expect(sign.getByText(en.keepRunning)).toBeInViewport({ ratio: 1 });
   await sign.press('Enter');
-  await expect(page.locator('.screens :focus')).toBeAttached();
+  await expect(page.locator('.terminal_screens :focus')).toBeAttached();
   await spendBudget(page);
   await expect(sign).toHaveCount(0);
 });

@@ -168,7 +168,7 @@ test('a visible terminal answers, or explains why not and offers a remedy', { ta
   await page.getByRole('tab', { name: worker.host, exact: true }).click();
   await worker.type('docker ps');
   await worker.press('Enter');
-  const notice = page.locator('.notice');
+  const notice = page.locator('.notice_notice');
   await expect(notice).toContainText(en.timeStopped);
   await notice.getByRole('button', { name: en.resume }).click();
   await expect.poll(() => worker.text()).toContain('CONTAINER ID');

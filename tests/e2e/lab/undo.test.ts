@@ -10,7 +10,7 @@ test(
   async ({ page }) => {
     await page.goto('/en/first-swarm/');
     const manager = new HostTerminal(page, 'swarm-manager');
-    const undo = page.locator('.time .undo');
+    const undo = page.locator('.time_time .time_undo');
     await manager.enter();
     await manager.run('echo mistake');
     await undo.click();

@@ -15,10 +15,10 @@ test(
     const send = page.getByRole('button', { name: fill(en.visitors.sendTo, { port: 8080 }) });
     await expect(send).toBeInViewport({ ratio: 1 });
     await send.click();
-    await expect(page.locator('.tape i').nth(3)).toBeVisible();
+    await expect(page.locator('.visitors_tape i').nth(3)).toBeVisible();
     expect(await violations(page, { within: '#map' })).toEqual([]);
     await page.getByRole('button', { name: /^Undo: sent visitors to port 8080/ }).click();
-    await expect(page.locator('.visits')).toHaveCount(0);
+    await expect(page.locator('.visitors_visits')).toHaveCount(0);
 
     await page.getByRole('button', { name: /^Open .*:8080 in the browser$/ }).click();
     await expect(page.getByRole('textbox', { name: en.address })).toHaveValue(/:8080\/$/);
@@ -36,8 +36,8 @@ for (const view of ['map', 'split'])
     try {
       await page.goto(host.address);
       const frame = page.frameLocator('iframe');
-      await expect(frame.locator('.visits .key:visible')).toContainText('1.0');
-      await expect(frame.locator('.tape i:visible').last()).toBeInViewport();
+      await expect(frame.locator('.visitors_visits .visitors_key:visible')).toContainText('1.0');
+      await expect(frame.locator('.visitors_tape i:visible').last()).toBeInViewport();
     } finally {
       host.close();
     }
@@ -48,9 +48,9 @@ test("a phone shows the visitors' strip above the terminal", { tag: '@full' }, a
   await page.goto('/en/rolling-updates/#no-gap');
   await page.getByRole('navigation', { name: en.views }).getByRole('button', { name: en.lab }).click();
   await new HostTerminal(page, 'swarm-manager').expectPrompt();
-  await page.locator('.phone-input input').fill('docker service update --force solo');
+  await page.locator('.typing_phone-input input').fill('docker service update --force solo');
   await page.keyboard.press('Enter');
-  await expect(page.locator('.diagram .visits .failed')).toBeVisible();
+  await expect(page.locator('.diagram_diagram .visitors_visits .visitors_failed')).toBeVisible();
 });
 
 test('a lab goes on when its map is hidden and drawn again within one frame', async ({ page }) => {
@@ -60,7 +60,7 @@ test('a lab goes on when its map is hidden and drawn again within one frame', as
       constructor(report: ResizeObserverCallback) {
         super((entries, observer) => {
           const isMapHidden = entries.some(
-            ({ target, contentRect }) => target.matches('.entrance') && !contentRect.width,
+            ({ target, contentRect }) => target.matches('.visitors_entrance') && !contentRect.width,
           );
           if (!isMapHidden) report(entries, observer);
         });
@@ -69,13 +69,13 @@ test('a lab goes on when its map is hidden and drawn again within one frame', as
   });
   await page.setViewportSize({ width: 390, height: 780 });
   await page.goto('/en/shop-servers/');
-  const lines = page.locator('.entrance path.working');
+  const lines = page.locator('.visitors_entrance [data-lines=working]');
   await expect(lines).toHaveAttribute('d', /^M\d/, labTime);
   await page.getByRole('navigation', { name: en.views }).getByRole('button', { name: en.lab }).click();
   await expand(page, 'terminal').click();
   const terminal = new HostTerminal(page, 'swarm-manager');
   await terminal.expectPrompt();
-  await page.locator('.phone-input input').fill('docker swarm init');
+  await page.locator('.typing_phone-input input').fill('docker swarm init');
   await page.keyboard.press('Enter');
   await expect.poll(() => terminal.text(), labTime).toContain('Swarm initialized');
   await expect(lines).not.toHaveAttribute('d', /NaN/);

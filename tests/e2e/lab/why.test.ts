@@ -18,7 +18,7 @@ const button = (within: Page | Frame | Locator, name: string): Locator =>
 const why = (page: Page | Frame, subject: string): Locator => button(page, `Why? Explain ${subject}`);
 /** An answer is about the moment of the question, and a new task hasn't been through the scheduler yet. */
 const expectPending = (page: Page | Frame): Promise<void> =>
-  expect(page.locator('.map')).toContainText('db.1 Pending: no suitable node', labTime);
+  expect(page.locator('.machines_map')).toContainText('db.1 Pending: no suitable node', labTime);
 
 test('a pending task is explained by keyboard, and a visit to its past loses nothing', async ({ page }) => {
   const terminal = await openLesson(page);
@@ -35,14 +35,14 @@ test('a pending task is explained by keyboard, and a visit to its past loses not
 
   await button(panel, w.replay).press('Enter');
   await expect(panel).toContainText(w.past);
-  await expect(page.locator('.why-pins .pin').first()).toHaveText('1');
+  await expect(page.locator('.why_why-pins .shapes_pin').first()).toHaveText('1');
   await expect.poll(() => terminal.text()).not.toContain('later');
   await button(panel, en.run).first().press('Enter');
   await expect.poll(() => terminal.text()).toMatch(/later[^]*no suitable node/);
   await expect(button(panel, w.back)).toBeHidden();
 
   await panel.getByRole('button', { name: /event 1$/ }).press('Enter');
-  await expect(page.locator('.map')).not.toContainText('db.1');
+  await expect(page.locator('.machines_map')).not.toContainText('db.1');
   await page.keyboard.press('Escape');
   await expect(why(page, 'task db.1')).toBeFocused();
 });
@@ -58,14 +58,14 @@ test('commands and requests are explained, and a stale answer is refreshed', ful
   await expect(why(page, 'the command docker service create')).toBeVisible(labTime);
   // Without a diagram, the button is above the terminal, where it covers no output.
   await pressInLabMenu(page, en.asTable);
-  await expect(page.locator('.command-why')).toContainText(en.why.waiting);
-  const offer = (await page.locator('.command-why').boundingBox())!;
+  await expect(page.locator('.why_command-why')).toContainText(en.why.waiting);
+  const offer = (await page.locator('.why_command-why').boundingBox())!;
   expect(offer.y + offer.height).toBeLessThanOrEqual((await terminal.screen.boundingBox())!.y);
   await terminal.screen.click();
   await terminal.press('Control+c');
-  await expect(page.locator('.command-why')).toContainText(en.why.interrupted);
+  await expect(page.locator('.why_command-why')).toContainText(en.why.interrupted);
   await pressInLabMenu(page, en.asMap);
-  await expect(page.locator('.command-why')).toBeHidden();
+  await expect(page.locator('.why_command-why')).toBeHidden();
   await why(page, 'the command docker service create').click();
   await expect(panel).toContainText('node.labels.disk');
 
@@ -89,8 +89,8 @@ test('commands and requests are explained, and a stale answer is refreshed', ful
   await why(page, 'this request').click();
   await expect(panel.getByRole('heading', { level: 2 })).toContainText('192.168.99.102:81');
   await page.evaluate(() => (document.documentElement.dataset['theme'] = 'dark'));
-  expect(await violations(page, { within: '.why-panel' })).toEqual([]);
-  await page.locator('.time .undo').click();
+  expect(await violations(page, { within: '.why_why-panel' })).toEqual([]);
+  await page.locator('.time_time .time_undo').click();
   await expect(panel).toBeHidden();
 });
 
@@ -110,7 +110,7 @@ test.describe('on a phone', () => {
   test('a tap on Why? explains the service that is shown', full, async ({ page }) => {
     await page.goto('/en/self-healing/');
     await expect(page.locator('html')).toHaveAttribute('data-prompt');
-    await page.locator('.mbar').getByText(en.lab).tap();
+    await page.locator('.phone_mbar').getByText(en.lab).tap();
     await why(page, 'service web').tap();
     await expect(page.locator('#why-question')).toContainText('web');
   });
@@ -131,22 +131,22 @@ test(
   full,
   async ({ page }) => {
     await page.addInitScript(() => localStorage.setItem('swarmbox:all-controls', 'off'));
-    const buttons = page.locator('.ask-why:visible');
+    const buttons = page.locator('.why_ask-why:visible');
     for (const path of ['', 'first-swarm/', 'challenges/stuck-at-zero/']) {
       await page.goto(`/en/${path}`);
       await expect(page.locator('html')).toHaveAttribute('data-prompt');
-      await expect(page.locator('astro-island[ssr] .map')).toHaveCount(0);
+      await expect(page.locator('astro-island[ssr] .machines_map')).toHaveCount(0);
       await expect(buttons).toHaveCount(0);
     }
     await button(page, en.hint).press('Enter');
-    await expect(page.locator('.hints > li').first()).toBeFocused();
+    await expect(page.locator('.goal_hints > li').first()).toBeFocused();
     await button(page, en.nextHint).press('Enter');
-    await expect(page.locator('.hints > li').nth(1)).toBeFocused();
+    await expect(page.locator('.goal_hints > li').nth(1)).toBeFocused();
     await expect(buttons).toHaveCount(0);
     await button(page, en.nextHint).press('Enter');
-    await expect(page.locator('.hints')).toContainText(en.why.unlocked);
+    await expect(page.locator('.goal_hints')).toContainText(en.why.unlocked);
     await page.reload();
-    await page.locator('.ask-why:visible').click();
+    await page.locator('.why_ask-why:visible').click();
     await expect(panelOf(page)).toContainText('node.rule');
   },
 );
@@ -156,7 +156,7 @@ test('in an incident, Why? is the last hint and never rewinds', full, async ({ p
   await page.goto('/en/on-call/#incident=1-easy-1');
   await new HostTerminal(page, 'swarm-manager').expectPrompt();
   for (const n of [1, 2, 3]) await button(page, `Show hint ${n}`).click();
-  await expect(page.locator('.ask-why')).toHaveCount(0);
+  await expect(page.locator('.why_ask-why')).toHaveCount(0);
   await button(page, hints.askWhy).click();
   await button(panelOf(page), w.replay).click();
   await expect(panelOf(page)).toContainText(w.noRewind);
@@ -164,7 +164,7 @@ test('in an incident, Why? is the last hint and never rewinds', full, async ({ p
   await expect(why(page, 'the latest failed request')).toBeFocused();
   await button(page, goal.giveUp).click();
   await button(page.getByRole('dialog'), confirm.giveUpAction).click();
-  await expect(page.locator('.incident-review')).toContainText('You asked the cluster why.');
+  await expect(page.locator('.incident-review_incident-review')).toContainText('You asked the cluster why.');
 });
 
 test('a sandboxed frame explains too', full, async ({ page, baseURL }) => {

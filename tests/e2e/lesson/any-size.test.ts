@@ -26,7 +26,7 @@ const anySize = fc.noBias(
 
 /** Where a window has room for either the text or the lab, switches to the lab. */
 async function showLab(page: Page): Promise<void> {
-  const button = page.locator('.mbar [value=lab]');
+  const button = page.locator('.phone_mbar [value=lab]');
   if (await button.isVisible()) await button.click();
 }
 
@@ -40,7 +40,7 @@ const steps = [
 for (const [seed, step] of steps.entries())
   test(`${step} fits windows of any size`, async ({ page }) => {
     await page.goto(`/${step}`);
-    await expect(page.locator('.diagram')).toHaveAttribute('data-diagram', /./, labTime);
+    await expect(page.locator('.diagram_diagram')).toHaveAttribute('data-diagram', /./, labTime);
     const terminal = new HostTerminal(page, (await page.locator('#screens').getAttribute('aria-label'))!);
     await terminal.enter();
     await terminal.run('dokcer ps');
@@ -48,12 +48,12 @@ for (const [seed, step] of steps.entries())
       const message = JSON.stringify(size);
       await page.setViewportSize(size);
       await showLab(page);
-      await expect(page.locator('.notice.tip'), message).toBeInViewport({ ratio: 0.95 });
+      await expect(page.locator('.notice_notice.notice_tip'), message).toBeInViewport({ ratio: 0.95 });
       await page.evaluate(() => new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn))));
       await expect
         .poll(() => terminal.screen.locator('.xterm-rows > div').count(), { message })
         .toBeGreaterThanOrEqual(8);
-      await expect(page.locator('.diagram')).toHaveAttribute('data-diagram');
+      await expect(page.locator('.diagram_diagram')).toHaveAttribute('data-diagram');
       await expect.poll(() => layoutFaults(page.locator('#upper-pane')), { message }).toEqual([]);
     }
   });
@@ -71,7 +71,7 @@ test('a picture that cannot fit says that there is more, and the editor can take
   await page.getByRole('tab', { name: en.editor }).click();
   await page.getByRole('button', { name: en.fullHeight }).click();
   await expect(terminal.screen).toBeHidden();
-  expect((await page.locator('.editor').boundingBox())!.height).toBeGreaterThan(480);
+  expect((await page.locator('.browser_editor').boundingBox())!.height).toBeGreaterThan(480);
   await page.locator('#create [data-run]').first().click();
   await expect(terminal.screen).toBeVisible();
 });

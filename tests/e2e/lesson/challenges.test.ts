@@ -15,7 +15,7 @@ async function openChallenge(page: Page, id: string, language: Language): Promis
   return new HostTerminal(page, 'swarm-manager');
 }
 
-const goal = (page: Page): Locator => page.locator('.goal');
+const goal = (page: Page): Locator => page.locator('.goal_goal');
 
 test('a challenge from the front page to the next one, by typing', async ({ page }) => {
   await page.goto('/en/');
@@ -26,18 +26,18 @@ test('a challenge from the front page to the next one, by typing', async ({ page
   expect(await manager.output('docker service ls')).toContain('0/3');
   // The page gives no advice that would reveal the cause.
   expect(await manager.output('docker service ps --no-trunc api')).toContain('scheduling constraints not satisfied');
-  await expect(page.locator('.tip')).toHaveCount(0);
+  await expect(page.locator('.notice_tip')).toHaveCount(0);
   await page.getByRole('button', { name: en.hint, exact: true }).click();
-  await expect(goal(page).locator('.hints')).toContainText('Troubleshooting step 3');
+  await expect(goal(page).locator('.goal_hints')).toContainText('Troubleshooting step 3');
 
   await manager.run(
     'docker service update -d --constraint-rm node.rule==worker --constraint-add node.role==worker api',
   );
   await expect(dockOf(page)).toContainText(/stay that way for \d+ more second/, labTime);
   await chooseSpeed(page, 10);
-  await expect(goal(page)).toHaveClass(/\bmet\b/, labTime);
+  await expect(goal(page)).toHaveClass(/_met\b/, labTime);
 
-  const report = page.locator('.ending');
+  const report = page.locator('.lesson-text_ending');
   await expect(report).toContainText(/Time taken: \d min/);
   await report.getByText('Commands you used: 3').click();
   await expect(report).toContainText('swarm-manager$ docker service ls');
@@ -78,21 +78,21 @@ test.describe('on a phone', () => {
     async ({ page }) => {
       await openChallenge(page, 'sometimes', 'ko');
       const t = words.ko;
-      await expect(page.locator('.symptom')).toContainText('세 번에 한 번');
-      await page.locator('.mbar').getByRole('button', { name: t.lab }).tap();
+      await expect(page.locator('.challenge-text_symptom')).toContainText('세 번에 한 번');
+      await page.locator('.phone_mbar').getByRole('button', { name: t.lab }).tap();
       const worker = page.getByRole('group', { name: 'swarm-worker1', exact: true });
       await expect(worker).toContainText('Ready');
-      await expect(worker.locator('.faulty')).toHaveCount(0);
+      await expect(worker.locator('.host_faulty')).toHaveCount(0);
       await worker.getByRole('button', { name: t.moreActions.replace('{host}', 'swarm-worker1') }).tap();
       const link = worker.getByRole('combobox', { name: /swarm-worker2/ });
       await expect(link).toHaveValue('unknown');
       await worker.getByRole('button', { name: /swarm-worker2.*꽂기/ }).tap();
       await expect(link).toHaveValue('good');
-      await page.locator('.mbar').getByRole('button', { name: t.lab }).tap();
+      await page.locator('.phone_mbar').getByRole('button', { name: t.lab }).tap();
       await expect(link).toBeHidden();
-      await expect(page.locator('.sticky-step')).toContainText(t.goalMet, labTime);
-      await page.locator('.mbar').getByRole('button', { name: t.text }).tap();
-      await expect(page.locator('.ending')).toContainText(challengeWords.ko.noCommands);
+      await expect(page.locator('.phone-step_sticky-step')).toContainText(t.goalMet, labTime);
+      await page.locator('.phone_mbar').getByRole('button', { name: t.text }).tap();
+      await expect(page.locator('.lesson-text_ending')).toContainText(challengeWords.ko.noCommands);
       const width = await page.evaluate(() => document.documentElement.scrollWidth);
       expect(width).toBeLessThanOrEqual(360);
     },

@@ -8,7 +8,7 @@ import { languages } from '../host-terminal.ts';
 async function openWithFonts(page: Page, address: string): Promise<void> {
   await page.goto(address);
   await expect(page.locator('html')).not.toHaveClass(/\bstarting\b/);
-  await expect(page.locator('.dock .link')).toBeAttached();
+  await expect(page.locator('.dock_dock .dock_link')).toBeAttached();
   // The bar grows when it can say what's wrong with a check.
   await page.waitForFunction(() => {
     const runner = document.labPage?.lesson;
@@ -20,7 +20,7 @@ async function openWithFonts(page: Page, address: string): Promise<void> {
 /** The words of commands that take more than one line, in all steps. */
 const brokenWords = (page: Page): Promise<string[]> =>
   page.evaluate(() => {
-    for (const step of document.querySelectorAll('.step')) {
+    for (const step of document.querySelectorAll('.lesson-text_step')) {
       step.setAttribute('data-now', '');
       step.setAttribute('data-solved', '');
     }
@@ -49,9 +49,10 @@ for (const lesson of Object.keys(lessons))
         await page.setViewportSize({ width: 1280, height: 720 });
         await openWithFonts(page, `/${language}/${lesson}/`);
         // A project has no commands, and begins with the owner's request instead.
-        const opening = '.step[data-now] :is(.recall, .cmd), .step[data-now]:has(.drills) blockquote';
+        const opening =
+          '.lesson-text_step[data-now] :is(.recall_recall, .command-block_cmd), .lesson-text_step[data-now]:has(.project_drills) blockquote';
         const command = (await page.locator(opening).first().boundingBox())!;
-        const dock = (await page.locator('.dock').boundingBox())!;
+        const dock = (await page.locator('.dock_dock').boundingBox())!;
         expect.soft(command.y + command.height).toBeLessThanOrEqual(dock.y);
 
         await page.setViewportSize({ width: 320, height: 640 });

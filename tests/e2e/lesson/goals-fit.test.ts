@@ -7,7 +7,7 @@ import { languages, openLesson } from '../host-terminal.ts';
 /** Puts each goal into the dock in turn, and returns those that are cut off or leave too little room for the text. */
 const misfits = (dock: Locator, goals: readonly string[]): Promise<string[]> =>
   dock.evaluate((bar, all) => {
-    const line = bar.querySelector('.dock-text > b')!;
+    const line = bar.querySelector('.dock_dock-text > b')!;
     const partOf = (text: string, n: number): Node => {
       if (n % 2 === 0) return new Text(text);
       return Object.assign(document.createElement('code'), { textContent: text, className: 'w' });

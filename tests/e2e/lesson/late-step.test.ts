@@ -12,7 +12,7 @@ const emulator = /\/emulator-[^/]*\.js$/;
 const recordings = /\/recorded\//;
 const lateStep = '/en/rolling-updates/#on-your-own';
 
-const diagramOf = (page: Page): Locator => page.locator('.diagram[data-diagram]');
+const diagramOf = (page: Page): Locator => page.locator('.diagram_diagram[data-diagram]');
 const expectLab = (page: Page): Promise<void> => expect(page.locator('html[data-prompt]')).toBeAttached(labTime);
 
 /** The recordings that a page asks for from now on. */
@@ -57,7 +57,7 @@ test('what is typed meanwhile is shown, Hangul as it is composed, and runs once'
   await manager.type('echo one\necho ');
   await compose(devtools, ['ㅎ', '하', '한']);
   await devtools.send('Input.imeSetComposition', { text: '그', selectionStart: 1, selectionEnd: 1 });
-  await expect(page.locator('.preparing .keys')).toHaveText('echo one echo 한그');
+  await expect(page.locator('.terminal_preparing .terminal_keys')).toHaveText('echo one echo 한그');
   await release();
   await expect.poll(() => manager.lastRow(), labTime).toBe(`${manager.prompt} echo 한`);
   await compose(devtools, ['글']);
@@ -77,7 +77,7 @@ test("a line that is begun in the first terminal isn't continued in that of the 
   await releases[0]!();
   await expect(diagramOf(page)).toBeVisible();
   await manager.type('name');
-  await expect(page.locator('.preparing .keys')).toHaveText('hostname');
+  await expect(page.locator('.terminal_preparing .terminal_keys')).toHaveText('hostname');
   await releases[1]!();
   await manager.submit('hostname');
 });
@@ -115,7 +115,7 @@ test.describe('on a phone', () => {
     await page.goto(lateStep);
     await tab(page, 'lab').tap();
     await expect(diagramOf(page)).toBeVisible();
-    const field = page.locator('.phone-input input');
+    const field = page.locator('.typing_phone-input input');
     await field.fill('docker ser');
     await page.getByRole('button', { name: 'Tab', exact: true }).tap();
     await release();

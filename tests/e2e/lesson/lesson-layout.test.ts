@@ -54,18 +54,18 @@ for (const size of [
     await page.setViewportSize(size);
     await page.goto('/en/first-swarm/#requests');
     const step = page.locator('[data-step="requests"]');
-    await step.locator('.quiz label').first().click();
+    await step.locator('.goal_quiz label').first().click();
     await step.getByRole('button', { name: en.run, exact: true }).first().click();
-    await expect(step.locator('.goal')).toHaveClass(/\bmet\b/);
+    await expect(step.locator('.goal_goal')).toHaveClass(/_met\b/);
     await page.emulateMedia({ reducedMotion: 'reduce' });
     if (size.width < 900) await page.getByRole('button', { name: en.forward.explanation }).click();
     await expect(step.getByText(en.verdict.wrong)).toBeInViewport({ ratio: 1 });
-    await expect(step.locator('.verdict .because')).toBeInViewport({ ratio: 1 });
-    await expect(step.locator('.quiz label').first()).toHaveClass(/\bbad\b/);
-    await expect(step.locator('.quiz label').last()).toContainText(en.answer);
+    await expect(step.locator('.goal_verdict .goal_because')).toBeInViewport({ ratio: 1 });
+    await expect(step.locator('.goal_quiz label').first()).toHaveClass(/_bad\b/);
+    await expect(step.locator('.goal_quiz label').last()).toContainText(en.answer);
     // A prediction isn't graded as a question is.
     await expect(step.getByRole('region', { name: en.predict }).getByText(en.wrong)).toHaveCount(0);
-    await expect(step.locator('.afterwards > :first-child')).toBeInViewport();
+    await expect(step.locator('.lesson-text_afterwards > :first-child')).toBeInViewport();
     expect(await smallTexts(page)).toEqual([]);
   });
 
@@ -89,9 +89,11 @@ test('in a short window, notices leave the terminal ten rows', async ({ page }) 
   await expect(dockOf(page)).toContainText(en.goalMet);
   await manager.enter();
   await manager.run('dokcer ps');
-  await expect(page.locator('.lower > .notice')).toHaveCount(2);
-  await expect.poll(() => page.locator('.screen:not([hidden]) .xterm-rows > div').count()).toBeGreaterThanOrEqual(10);
-  await expect(page.locator('.time')).toBeInViewport({ ratio: 0.99 });
+  await expect(page.locator('.work_lower > .notice_notice')).toHaveCount(2);
+  await expect
+    .poll(() => page.locator('.terminal_screen:not([hidden]) .xterm-rows > div').count())
+    .toBeGreaterThanOrEqual(10);
+  await expect(page.locator('.time_time')).toBeInViewport({ ratio: 0.99 });
 });
 
 test('a step opens on the host of a task that its set-up starts', async ({ page }) => {

@@ -14,7 +14,7 @@ function goalOf(page: Page, id: string): Locator {
 
 /** Waits until the goal is met, and goes to the next step. */
 async function finish(page: Page, id: string): Promise<void> {
-  await expect(goalOf(page, id)).toHaveClass(/\bmet\b/);
+  await expect(goalOf(page, id)).toHaveClass(/_met\b/);
   await goOn(page);
   // Each step begins at normal speed.
   await setSpeed(page, 10);
@@ -28,7 +28,7 @@ test('the whole lesson, done by typing', { tag: '@full' }, async ({ page }) => {
   await chooseSpeed(page, 10);
   await manager.screen.click();
 
-  await expect(goalOf(page, 'replicated')).not.toHaveClass(/\bmet\b/);
+  await expect(goalOf(page, 'replicated')).not.toHaveClass(/_met\b/);
   await expect(dockOf(page).locator('small:visible')).toContainText('myweb');
   await manager.run('docker service create --name myweb --replicas 2 -p 80:80 nginx');
   expect(await manager.text()).toMatch(/verify: Service [0-9a-z]{25} converged/);
@@ -47,7 +47,7 @@ test('the whole lesson, done by typing', { tag: '@full' }, async ({ page }) => {
   await finish(page, 'scale-up');
 
   await manager.run('docker service scale myweb=0');
-  await expect(goalOf(page, 'to-zero')).not.toHaveClass(/\bmet\b/);
+  await expect(goalOf(page, 'to-zero')).not.toHaveClass(/_met\b/);
   await manager.run('docker service scale myweb=2');
   await finish(page, 'to-zero');
 
@@ -72,14 +72,14 @@ test('the whole lesson, done by typing', { tag: '@full' }, async ({ page }) => {
   await finish(page, 'switch-mode');
 
   await expect(stepOf(page, 'on-your-own').locator('[data-run]')).toHaveCount(0);
-  await expect(dockOf(page).locator('.checks li:visible')).toHaveCount(2);
+  await expect(dockOf(page).locator('.goal_checks li:visible')).toHaveCount(2);
   // A low window folds the list.
   await page.setViewportSize({ width: 1280, height: 600 });
   await dockOf(page).getByRole('button', { name: en.bothChecks }).click();
-  await expect(dockOf(page).locator('.checks small:visible')).toHaveCount(2);
+  await expect(dockOf(page).locator('.goal_checks small:visible')).toHaveCount(2);
   await manager.run('docker service create --name agent --mode global nginx');
   await manager.run('docker service create --name api --replicas 5 nginx');
-  await expect(goalOf(page, 'on-your-own')).toHaveClass(/\bmet\b/);
+  await expect(goalOf(page, 'on-your-own')).toHaveClass(/_met\b/);
   await expect(page.getByRole('complementary', { name: cheatSheetWords.en.learnt })).toBeVisible();
 });
 
@@ -97,10 +97,10 @@ test('hints open one by one, and the solution solves the step', { tag: '@smoke' 
   await manager.enter();
   const goal = goalOf(page, 'replicated');
   await dockOf(page).getByRole('button', { name: en.hint, exact: true }).click();
-  await expect(goal.locator('.hints > li')).toHaveCount(1);
+  await expect(goal.locator('.goal_hints > li')).toHaveCount(1);
   await dockOf(page).getByRole('button', { name: en.nextHint }).click();
-  await expect(goal.locator('.hints > li')).toHaveCount(2);
-  await expect(goal.locator('.hints > li').last()).toBeInViewport({ ratio: 0.99 });
+  await expect(goal.locator('.goal_hints > li')).toHaveCount(2);
+  await expect(goal.locator('.goal_hints > li').last()).toBeInViewport({ ratio: 0.99 });
   await dockOf(page).getByRole('button', { name: en.solution }).click();
   await goal.getByRole('button', { name: en.run, exact: true }).click();
   await finish(page, 'replicated');
@@ -129,7 +129,7 @@ test('the table of the cluster shows the tasks of a new service', { tag: '@full'
 test('time can be paused, resumed and sped up', async () => {
   const manager = await lesson();
   const { page } = manager;
-  const resume = page.locator('.time').getByRole('button', { name: en.resume, exact: true });
+  const resume = page.locator('.time_time').getByRole('button', { name: en.resume, exact: true });
   await page.getByRole('button', { name: en.pause, exact: true }).click();
   await expect(resume).toBeVisible();
   // While time stands still, a command can't end, and the page says so.

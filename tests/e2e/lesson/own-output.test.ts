@@ -10,7 +10,7 @@ test.use({ viewport: { width: 1280, height: 720 } });
 
 test('the text points at lines of the terminal for as long as they are there', async ({ page }) => {
   const manager = await openLesson(page);
-  const figure = page.locator('[data-step="replicated"] .out');
+  const figure = page.locator('[data-step="replicated"] .prose_out');
   const [sample, pointer] = [figure.locator('> pre'), figure.getByRole('button')];
   const marked = manager.screen.locator('[data-marked]');
   const row = [/myweb\s+replicated\s+2\/2/];
@@ -23,7 +23,7 @@ test('the text points at lines of the terminal for as long as they are there', a
   await expect(marked.locator('span').first()).toHaveCSS('font-weight', '700');
   await expect(sample).toBeHidden();
   expect(await figure.ariaSnapshot()).toMatch(row[0]!);
-  expect(await violations(page, { within: '.work' })).toEqual([]);
+  expect(await violations(page, { within: '.work_work' })).toEqual([]);
 
   await manager.run('seq 60');
   await expect(marked).toHaveCount(0);
@@ -35,25 +35,25 @@ test('the text points at lines of the terminal for as long as they are there', a
 
   await manager.run('clear');
   await expect(sample).toBeVisible();
-  await page.locator('.undo:visible').click();
+  await page.locator('.time_undo:visible').click();
   await pointer.click();
   await expect(marked).toHaveText(row);
 
   await page.emulateMedia({ media: 'print' });
   await expect(sample).toBeVisible();
-  await expect(figure.locator('.own-output')).toBeHidden();
+  await expect(figure.locator('.own-output_own-output')).toBeHidden();
 });
 
 test('a phone quotes the lines of any host, also after a reload', async ({ page }) => {
   await page.goto('/en/network-faults/');
   const worker = new HostTerminal(page, 'swarm-worker2');
-  const own = page.locator('.step[data-now] .own-output');
+  const own = page.locator('.lesson-text_step[data-now] .own-output_own-output');
   await worker.enter();
   await worker.run('iptables -n -L INPUT');
   await expect(page.getByRole('log', { name: en.transcript })).toContainText('4789');
   // The sample is in a folded solution, which a mark would give away.
   await expect(worker.screen.locator('[data-marked]')).toHaveCount(0);
-  const solution = page.locator('.step[data-now] details:has(.out) > summary');
+  const solution = page.locator('.lesson-text_step[data-now] details:has(.prose_out) > summary');
   await solution.click();
   await expect(own).toBeVisible();
   await new HostTerminal(page, 'swarm-manager').enter();
@@ -62,6 +62,6 @@ test('a phone quotes the lines of any host, also after a reload', async ({ page 
   await solution.click();
   await expect(own.locator('mark:visible')).toContainText('4789');
   await own.getByRole('button').click();
-  await expect(page.locator('.mbar [aria-current]')).toHaveText(en.lab);
+  await expect(page.locator('.phone_mbar [aria-current]')).toHaveText(en.lab);
   await expect(worker.screen.locator('[data-marked]', { hasText: '4789' })).toBeInViewport();
 });

@@ -26,7 +26,7 @@ function badWraps(paragraphs: HTMLElement[]): string[] {
 
 test('a Korean particle stays on the line of its code, and nothing comes between them in a copy', async ({ page }) => {
   await page.goto('/ko/stacks/');
-  const step = page.locator('.step[data-now]');
+  const step = page.locator('.lesson-text_step[data-now]');
   // Browsers also break after punctuation, and after a word that is long enough to scroll.
   await step.evaluate((section) =>
     section.insertAdjacentHTML(

@@ -7,7 +7,7 @@ import { HostTerminal } from '../host-terminal.ts';
 
 test('a known command is asked for by what it does, and one click away', async ({ page }) => {
   await page.goto('/en/self-healing/');
-  const known = page.locator('[data-step="kill-one"] .recall').filter({ hasText: 'List the tasks of web' });
+  const known = page.locator('[data-step="kill-one"] .recall_recall').filter({ hasText: 'List the tasks of web' });
   await expect(known.locator('[data-run]')).toBeHidden();
   await known.getByText(recallWords.en.show).click();
   await known.getByRole('button', { name: 'Run' }).click();
@@ -19,7 +19,7 @@ test(
   'a lesson that is begun on another day opens with a reason and commands of the one before',
   { tag: '@full' },
   async ({ page }) => {
-    const lookBack = page.locator('.look-back');
+    const lookBack = page.locator('.recall_look-back');
     await setDay(page, '2027-01-13');
     await page.goto('/ko/service-modes/');
     await expect(lookBack).toBeHidden();
@@ -39,13 +39,13 @@ test(
 
 test('a command that is typed from memory gets a tick, until it is undone', async ({ page }) => {
   await page.goto('/en/self-healing/');
-  const known = page.locator('[data-step="kill-one"] .recall').filter({ hasText: 'List the tasks of web' });
+  const known = page.locator('[data-step="kill-one"] .recall_recall').filter({ hasText: 'List the tasks of web' });
   const manager = new HostTerminal(page, 'swarm-manager');
   await manager.enter();
   await manager.run('docker service ps wbe');
   await manager.run('docker service ps --no-trunc web');
-  await expect(known.locator('.recalled')).toBeVisible();
-  await page.locator('.undo:visible').click();
+  await expect(known.locator('.recall_recalled')).toBeVisible();
+  await page.locator('.time_undo:visible').click();
   await manager.run('hostname');
-  await expect(known.locator('.recalled')).toBeHidden();
+  await expect(known.locator('.recall_recalled')).toBeHidden();
 });

@@ -29,7 +29,7 @@ test(
     await page.evaluate(([name, value]) => localStorage.setItem(name!, value!), [key, JSON.stringify(old.progress)]);
     await page.reload();
     const link = page.locator(`[data-lesson="${key}"]`);
-    await expect(link).toHaveClass(/\bdone\b/);
+    await expect(link).toHaveClass(/_done\b/);
     await link.click();
     await expect(page.locator('[data-step="first-service"]')).toHaveAttribute('data-now');
     await expect(notice.getByRole('link', { name: 'Replace a leaked token' })).toBeVisible();

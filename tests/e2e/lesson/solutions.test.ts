@@ -66,7 +66,7 @@ for (const [lesson, language] of walks)
           const right = typeof answer === 'string' ? options[answer]![language] : await hostOf('@mysql');
           await step.getByText(right, { exact: true }).click();
         }
-        await expect(step.getByRole('region', { name: t.goal })).toHaveClass(/\bmet\b/, labTime);
+        await expect(step.getByRole('region', { name: t.goal })).toHaveClass(/_met\b/, labTime);
         await goOn(page);
       }
       await expect(page.getByRole('complementary', { name: cheatSheetWords[language].learnt })).toBeVisible();

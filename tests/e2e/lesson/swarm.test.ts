@@ -20,7 +20,7 @@ async function open(page: Page, lesson: string, language: Language): Promise<Hos
 
 async function finish(page: Page, step: string, language: Language): Promise<void> {
   const goal = page.locator(`[data-step="${step}"]`).getByRole('region', { name: words[language].goal });
-  await expect(goal).toHaveClass(/\bmet\b/);
+  await expect(goal).toHaveClass(/_met\b/);
   await goOn(page);
 }
 
@@ -37,7 +37,7 @@ test(
     const release = await hold(page, /\/emulator-[^/]*\.js$/);
     await page.goto('/en/node-failure/');
     await expect(page.getByText(en.preparing)).toBeVisible();
-    await expect(page.locator('.step[data-now] .steps i.now')).toHaveCount(1);
+    await expect(page.locator('.lesson-text_step[data-now] .step-bars_steps i.step-bars_now')).toHaveCount(1);
     await release();
     const host = page.getByRole('group', { name: 'swarm-worker1', exact: true });
     await press(host.getByRole('button', { name: fill(en.powerOff, { host: 'swarm-worker1' }) }));
@@ -55,9 +55,9 @@ test.describe('in Korean', () => {
   test('the first swarm, done by typing', { tag: '@full' }, async ({ page }) => {
     const manager = await open(page, 'first-swarm', language);
     await manager.run('docker run -d --name web -p 8080:80 demo/web:1.0');
-    await expect(page.locator('.map .cell')).toContainText('web');
+    await expect(page.locator('.machines_map .workload-marks_cell')).toContainText('web');
     // One line leads the visitors to the host's port, and a second one from there to the container.
-    await expect(page.locator('.entrance path.working')).toHaveAttribute('d', /^M[^M]+M[^M]+$/);
+    await expect(page.locator('.visitors_entrance [data-lines=working]')).toHaveAttribute('d', /^M[^M]+M[^M]+$/);
     await finish(page, 'one-server', language);
     await press(page.getByRole('button', { name: onHost(t.powerOff, 'swarm-manager') }));
     await finish(page, 'outage', language);
@@ -86,7 +86,7 @@ test.describe('in Korean', () => {
     await press(page.getByRole('button', { name: onHost(t.powerOff, 'swarm-worker1') }));
     await press(page.getByRole('button', { name: t.settle }));
     await finish(page, 'power-off', language);
-    await expect(page.locator('.recap')).toBeVisible();
+    await expect(page.locator('.lesson-text_recap')).toBeVisible();
   });
 
   test('a node fails and comes back, controlled on the map by keyboard', { tag: '@full' }, async ({ page }) => {

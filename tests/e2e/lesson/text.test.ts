@@ -10,25 +10,25 @@ import { labTime } from '../fixtures.ts';
 /** Runs a step's commands in order, including those that it asks for from memory. */
 async function runCommands(step: Locator): Promise<void> {
   await step.locator('[data-run]').first().click();
-  for (const summary of await step.locator('.recall > summary').all()) await summary.click();
+  for (const summary of await step.locator('.recall_recall > summary').all()) await summary.click();
   for (const button of (await step.locator('[data-run]').all()).slice(1)) await button.click();
 }
 
 async function rollBackTwice(page: Page): Promise<Locator> {
   await page.goto('/en/failed-updates/#rollback-twice');
   await runCommands(page.locator('#rollback-twice'));
-  await expect(page.locator('.explain')).toBeVisible(labTime);
-  return page.locator('.explain');
+  await expect(page.locator('.explain_explain')).toBeVisible(labTime);
+  return page.locator('.explain_explain');
 }
 
 test('each answer gets its own reply, and brings up the explanation', async ({ page }) => {
   const explain = await rollBackTwice(page);
-  const reply = explain.locator('.reply:visible');
-  await expect(explain.locator('.explained')).toBeHidden();
+  const reply = explain.locator('.explain_reply:visible');
+  await expect(explain.locator('.explain_explained')).toBeHidden();
   await expect(reply).toHaveCount(0);
   await explain.getByText('The paused update was still waiting').click();
   await expect(reply).toContainText(`${en.explain.wrong} The first rollback ended that update.`);
-  await expect(explain.locator('.explained')).toBeVisible();
+  await expect(explain.locator('.explain_explained')).toBeVisible();
   await page.keyboard.press('ArrowDown');
   await page.keyboard.press('Space');
   await expect(reply).toContainText(en.explain.right);
@@ -39,12 +39,12 @@ test('an embed explains on request, without an answer', async ({ page, host, bas
   await host(element(baseURL, '', 'lesson="failed-updates" step="rollback-twice" text="full"'));
   const [lab] = await EmbeddedLab.all(page);
   await lab!.start();
-  await runCommands(lab!.frame.locator('.step[data-now]'));
+  await runCommands(lab!.frame.locator('.lesson-text_step[data-now]'));
   const tell = lab!.frame.getByText(en.explain.tell);
   await expect(tell).toBeVisible(labTime);
-  await expect(lab!.frame.locator('.explained')).toBeHidden();
+  await expect(lab!.frame.locator('.explain_explained')).toBeHidden();
   await tell.press('Enter');
-  await expect(lab!.frame.locator('.explained')).toBeVisible();
+  await expect(lab!.frame.locator('.explain_explained')).toBeVisible();
 });
 
 test('print has the explanation, the replies and the folded notes', async ({ page }) => {
@@ -53,8 +53,8 @@ test('print has the explanation, the replies and the folded notes', async ({ pag
   await expect(note).toBeHidden();
   await page.emulateMedia({ media: 'print' });
   await expect(note).toBeVisible();
-  await expect(page.locator('.explained')).toBeVisible();
-  await expect(page.locator('.reply:visible')).toHaveCount(3);
+  await expect(page.locator('.explain_explained')).toBeVisible();
+  await expect(page.locator('.explain_reply:visible')).toHaveCount(3);
 });
 
 for (const colorScheme of ['light', 'dark'] as const)
@@ -70,14 +70,14 @@ test.describe('without JavaScript, on a phone', () => {
 
   test('the explanation is there', async ({ page }) => {
     await page.goto('/en/failed-updates/');
-    await expect(page.locator('.explained')).toBeVisible();
+    await expect(page.locator('.explain_explained')).toBeVisible();
   });
 
   test('a listing wraps and marks its new lines, but a selection has the exact text', async ({ page }) => {
     await page.goto('/en/front-door/');
-    const listing = page.locator('#route .listing');
+    const listing = page.locator('#route .prose_listing');
     await expect(listing.locator('ins').first()).toHaveText('labels:');
-    for (const file of await page.locator('#route .out pre').all())
+    for (const file of await page.locator('#route .prose_out pre').all())
       expect(await file.evaluate((pre) => pre.scrollWidth - pre.clientWidth)).toBe(0);
     await listing.locator('pre').selectText();
     const selected = await page.evaluate(() => String(getSelection()));

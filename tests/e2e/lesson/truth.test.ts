@@ -26,8 +26,8 @@ for (const lesson of Object.keys(allLessons))
       // A step counts as begun when the lab has reached it.
       await expect.poll(async () => (await storedSteps(page, lesson))[id], labTime).toBe('begun');
       const step = page.locator(`[data-step="${id}"]`);
-      await expect(step.getByRole('region', { name: en.goal })).not.toHaveClass(/\bmet\b/);
-      await expect(step.locator('.answer, .because:not(:empty)')).toHaveCount(0);
+      await expect(step.getByRole('region', { name: en.goal })).not.toHaveClass(/_met\b/);
+      await expect(step.locator('.goal_answer, .goal_because:not(:empty)')).toHaveCount(0);
       await expect(page.getByRole('complementary', { name: cheatSheetWords.en.learnt })).toBeHidden();
       if (i < steps.length - 1) await chooseInDock(page, en.skip);
     }
@@ -66,7 +66,9 @@ for (const size of windows)
 test('fast-forward is offered only while waiting can meet the goal', { tag: '@full' }, async ({ page }) => {
   const manager = await openLesson(page);
   await manager.enter();
-  const offer = page.locator('.upper:has(~ .lower > .skips-wait)').getByRole('button', { name: en.settle });
+  const offer = page
+    .locator('.work_upper:has(~ .work_lower > .notice_skips-wait)')
+    .getByRole('button', { name: en.settle });
   // Pulling the image and the health check take a while: the cluster is busy, but the goal needs another service.
   await manager.run(`docker service create -d --name other --health-cmd 'sleep 1' --health-interval 12s nginx`);
   await manager.run('sleep 6');
@@ -84,14 +86,14 @@ test('a question shows at once whether the answer is right, and why', async ({ p
   await page.goto('/en/operations/#events');
   await new HostTerminal(page, 'swarm-manager').enter();
   const goal = page.locator('[data-step="events"]').getByRole('region', { name: en.goal });
-  const question = goal.locator('.ask').first();
-  await expect(question.locator('.because')).toBeEmpty();
+  const question = goal.locator('.goal_ask').first();
+  await expect(question.locator('.goal_because')).toBeEmpty();
   const rightAt = Object.keys(asked.options).indexOf(asked.answer as string);
   const [right, wrong] = [question.locator('label').nth(rightAt), question.locator('label').nth(rightAt > 0 ? 0 : 1)];
   await wrong.click();
   await expect(wrong).toContainText(en.wrong);
   // The reason would give the answer away, so a wrong answer only says where to look.
-  await expect(question.locator('.because')).toHaveText(asked.hint!.en.replaceAll('`', ''));
+  await expect(question.locator('.goal_because')).toHaveText(asked.hint!.en.replaceAll('`', ''));
   await expect(dockOf(page)).toContainText('Answer the 2 questions');
   await right.click();
   await expect(right).toContainText(en.right);
@@ -99,17 +101,17 @@ test('a question shows at once whether the answer is right, and why', async ({ p
   await expect(question.getByText(en.wrong)).toHaveCount(0);
   await expect(dockOf(page)).toContainText('1 of 2 questions');
   await dockOf(page).getByRole('button', { name: en.toQuestion }).click();
-  await expect(goal.locator('.ask').last()).toBeInViewport({ ratio: 0.99 });
+  await expect(goal.locator('.goal_ask').last()).toBeInViewport({ ratio: 0.99 });
   // A step that begins again has no answers, and the page says so.
   await chooseInDock(page, en.resetStep);
-  await expect(question.locator('.because')).toBeEmpty();
+  await expect(question.locator('.goal_because')).toBeEmpty();
   await expect(question.getByRole('radio', { checked: true })).toHaveCount(0);
 });
 
 test('mistakes in commands are explained beside the terminal, in a lesson', { tag: '@full' }, async ({ page }) => {
   const manager = await openLesson(page, 'ko');
   await manager.enter();
-  const tip = page.locator('.notice.tip');
+  const tip = page.locator('.notice_notice.notice_tip');
   await manager.run('애찯ㄱ ps');
   await expect(tip).toContainText('docker를 입력하려던 건가요?');
   await manager.run('help');
@@ -128,7 +130,7 @@ test(
     await page.getByRole('button', { name: homeWords.en.demo.openTerminal }).click();
     const manager = new HostTerminal(page, 'swarm-manager');
     await manager.enter();
-    const tip = page.locator('.notice.tip');
+    const tip = page.locator('.notice_notice.notice_tip');
     await manager.run('odkcer ps');
     await expect(tip).toContainText('Did you mean docker?');
     await manager.start('docker service create --name blog ngnix');
@@ -145,14 +147,14 @@ test('the map shows a swarm that was made by mistake, and how to leave it', { ta
   const worker = new HostTerminal(page, 'swarm-worker1');
   await worker.enter();
   await worker.run('docker swarm init --advertise-addr 192.168.99.102');
-  const map = page.locator('.map');
+  const map = page.locator('.machines_map');
   const panel = map.getByRole('group', { name: 'swarm-worker1', exact: true });
   await expect(panel).toContainText('Leader');
   await expect(map.getByRole('group', { name: 'swarm-manager', exact: true })).toContainText('Leader');
   await worker.run('docker service create -d --name lost nginx');
   await expect(panel).toContainText('lost.1');
   await expect(map).toContainText('swarm-worker1 is in a separate swarm.');
-  await worker.run((await map.locator('.above b.mono').textContent())!);
+  await worker.run((await map.locator('.map-layout_above b.mono').textContent())!);
   await expect(panel).toContainText(en.notInSwarm);
   await expect(map).not.toContainText('separate swarm');
 });
@@ -160,10 +162,10 @@ test('the map shows a swarm that was made by mistake, and how to leave it', { ta
 test('the command in a hint runs on its host', async ({ page }) => {
   await page.goto('/en/first-swarm/#join-two');
   await new HostTerminal(page, 'swarm-manager').enter();
-  const goal = page.locator('[data-step="join-two"] .goal');
-  const nextHint = dockOf(page).locator('.hint');
+  const goal = page.locator('[data-step="join-two"] .goal_goal');
+  const nextHint = dockOf(page).locator('.dock_hint');
   await nextHint.click();
   await nextHint.click();
-  await goal.locator('.hints').getByRole('button', { name: en.run, exact: true }).click();
-  await expect(goal).toHaveClass(/\bmet\b/);
+  await goal.locator('.goal_hints').getByRole('button', { name: en.run, exact: true }).click();
+  await expect(goal).toHaveClass(/_met\b/);
 });

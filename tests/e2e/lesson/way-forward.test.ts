@@ -20,10 +20,10 @@ test('the text moves on to the command that is left and the explanation, and the
   await manager.enter();
   const [dock, button] = [dockOf(page), forwardButton(page)];
   await expect(dock).toContainText('myweb');
-  await expect(page.locator('.goal-text:visible')).toHaveCount(0);
-  await expect(dock.locator('.checks .no').first()).toBeInViewport({ ratio: 1 });
+  await expect(page.locator('.goal_goal-text:visible')).toHaveCount(0);
+  await expect(dock.locator('.goal_checks .goal_no').first()).toBeInViewport({ ratio: 1 });
   // An unmet check says what is wrong in place of its own words.
-  await expect(dock.locator('.checks .no').first()).not.toHaveText(/myweb.*myweb/);
+  await expect(dock.locator('.goal_checks .goal_no').first()).not.toHaveText(/myweb.*myweb/);
   await expect(button).toHaveCount(0);
 
   await manager.run('docker service create -d --name myweb --replicas 2 -p 80:80 nginx');
@@ -31,10 +31,12 @@ test('the text moves on to the command that is left and the explanation, and the
   await expect(page.locator('main .btn.primary:visible')).toHaveCount(1);
   await expect(dock).toContainText(en.commandLeft);
   // The shortcut gives way to the next step's title.
-  await expect(button.locator('.step-title')).toBeInViewport({ ratio: 1 });
-  await expect(page.locator('.step[data-now] > :is(.cmd, .recall)').nth(1)).toBeInViewport({ ratio: 0.99 });
+  await expect(button.locator('.dock_step-title')).toBeInViewport({ ratio: 1 });
+  await expect(
+    page.locator('.lesson-text_step[data-now] > :is(.command-block_cmd, .recall_recall)').nth(1),
+  ).toBeInViewport({ ratio: 0.99 });
   await manager.run('docker service ls');
-  await expect(page.locator('[data-step="replicated"] > .afterwards > :last-child')).toBeInViewport();
+  await expect(page.locator('[data-step="replicated"] > .lesson-text_afterwards > :last-child')).toBeInViewport();
   await expect(manager.screen.locator('textarea')).toBeFocused();
   await button.dblclick();
   await expect(page.locator('[data-step="scale-up"] h2')).toBeInViewport();
@@ -67,7 +69,7 @@ for (const [milestone, solved, title] of [
     await haveSolved(page, solved, ['service-modes/on-your-own']);
     const manager = await openLesson(page, 'en', '#on-your-own');
     await manager.enter();
-    const card = page.locator('.finish-card');
+    const card = page.locator('.finish_finish-card');
     await expect(card).toBeHidden();
     await manager.run('docker service create -d --name agent --mode global nginx');
     await manager.run('docker service create -d --name api --replicas 5 nginx');
@@ -76,20 +78,20 @@ for (const [milestone, solved, title] of [
     await expect(card.getByRole('heading', { level: 2 })).toHaveText(title);
     await expect(card).toBeInViewport();
     await expect(card.getByRole('link', { name: finish.incident })).toHaveCount(milestone === 'lesson' ? 0 : 1);
-    expect(await violations(page, { within: '.work > main' })).toEqual([]);
+    expect(await violations(page, { within: '.work_work > main' })).toEqual([]);
   });
 
 test('lesson 0 earns a hexagon of its own', { tag: '@full' }, async ({ page }) => {
   await haveSolved(page, ['containers']);
   await page.goto(`/en/containers/#${(await readLesson('containers')).steps.at(-1)!.id}`);
-  await expect(page.locator('.finish-card .hexagons > span')).toHaveText(['0', '1', '2', '3']);
-  await expect(page.locator('.finish-card .hexagons > .done')).toHaveText(['0']);
+  await expect(page.locator('.finish_finish-card .finish_hexagons > span')).toHaveText(['0', '1', '2', '3']);
+  await expect(page.locator('.finish_finish-card .finish_hexagons > .finish_done')).toHaveText(['0']);
 });
 
 test('a lesson with a skipped step is finished at that step', { tag: '@full' }, async ({ page }) => {
   await haveSolved(page, ['service-modes'], ['service-modes/scale-up']);
   await openLesson(page, 'en', '#on-your-own');
-  const card = page.locator('.finish-card');
+  const card = page.locator('.finish_finish-card');
   await expect(card).toContainText(finish.titles.steps);
   await card.getByRole('link').click();
   await expect(dockOf(page)).toContainText(en.startStepFirst.replace(/\.$/, ''));

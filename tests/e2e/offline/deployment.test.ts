@@ -17,7 +17,7 @@ const unplaceable = 'docker service create -d --name db --constraint node.labels
 test('a tab that misses a pane keeps its lab, progress, edits and half-typed line', async ({ page, server, next }) => {
   await page.goto(`${server.origin}${folder}en/first-swarm/`);
   const manager = new HostTerminal(page, 'swarm-manager');
-  const solved = page.locator('.step[data-solved]');
+  const solved = page.locator('.lesson-text_step[data-solved]');
   await manager.enter();
   await manager.run('docker run -d --name web -p 8080:80 nginx; echo kept > note');
   await expect(solved).toHaveCount(1, labTime);
@@ -38,7 +38,7 @@ test('a tab that misses a pane keeps its lab, progress, edits and half-typed lin
   await expect.poll(() => manager.rows(), labTime).toContain('kept');
   await page.getByRole('tab', { name: en.editor }).click();
   await expect(page.locator('.monaco-editor .view-lines').first()).toHaveText('unsaved');
-  await expect(page.locator('.editor')).toContainText(en.notSaved);
+  await expect(page.locator('.browser_editor')).toContainText(en.notSaved);
 });
 
 test('a search that causes a reload returns with its query, the editor and the place in the text', async ({
@@ -98,7 +98,7 @@ test('a tab whose lab cannot be stored asks before it reloads', async ({ page, s
   server.sites.set(folder, next);
   await manager.type('vi note\n');
   await expect(page.getByText(offlineWords.en.replaced)).toBeVisible();
-  await page.locator('.new-release').getByRole('button', { name: offlineWords.en.reload }).click();
+  await page.locator('.offline_new-release').getByRole('button', { name: offlineWords.en.reload }).click();
   await expectRelease(page, 'next');
 });
 

@@ -57,7 +57,7 @@ test('after one visit, the whole course works without the server', async ({ page
   await page.goto(`${site}en/guide/how-swarm-works/#release`);
   const figure = page.frameLocator('iframe[src*="/release/"]');
   await figure.locator('label', { hasText: 'is broken' }).click();
-  await expect(figure.locator('.experiment-picture[aria-busy="false"] .chart')).toBeVisible();
+  await expect(figure.locator('.experiment_experiment-picture[aria-busy="false"] .chart_chart')).toBeVisible();
 
   // Korean was never opened, so it isn't stored.
   await page.goto(`${site}ko/nodes?slides`);
@@ -68,7 +68,7 @@ test('after one visit, the whole course works without the server', async ({ page
   await expect(page).toHaveURL(`${site}en/`);
   await page.getByRole('button', { name: en.search }).click();
   await page.getByRole('searchbox').fill('quorum');
-  await expect(page.locator('.finder a').first()).toBeVisible();
+  await expect(page.locator('.top_finder a').first()).toBeVisible();
   expect(failed.filter((address) => !address.endsWith('/service-worker.js'))).toEqual([]);
 
   const devtools = await page.context().newCDPSession(page);
@@ -137,7 +137,7 @@ test(
     await expect(other.getByText(w.newRelease)).toBeVisible();
     // Of the scripts and style sheets, only what has changed is downloaded.
     expect(server.requests.filter((path) => /_astro\/.*\.(js|css)$/.test(path))).toEqual([`${folder}_astro/second.js`]);
-    expect((await new AxeBuilder({ page: other }).include('.new-release').analyze()).violations).toEqual([]);
+    expect((await new AxeBuilder({ page: other }).include('.offline_new-release').analyze()).violations).toEqual([]);
     await other.getByRole('button', { name: w.later }).click();
     await expect(other.getByText(w.newRelease)).toBeHidden();
 
@@ -186,7 +186,7 @@ test(
     await expectCopy(page, 'on-request');
     expect(server.requests).not.toContain(`${folder}service-worker.js`);
     await openMenu(page);
-    expect((await new AxeBuilder({ page }).include('.offline-status').analyze()).violations).toEqual([]);
+    expect((await new AxeBuilder({ page }).include('.offline_offline-status').analyze()).violations).toEqual([]);
     await page.getByRole('button', { name: /^Download \(\d+ MB\)$/ }).click();
     await expect(page.getByText(w.complete)).toBeVisible({ timeout: 120_000 });
 
@@ -219,12 +219,12 @@ test(
     // The first command loads the timeline, which has its own test in offline-troubles.test.ts.
     await expect(page.getByRole('slider')).toBeVisible();
     await page.getByRole('tab', { name: en.editor, exact: true }).click();
-    await expect(page.locator('.editor')).toBeVisible();
+    await expect(page.locator('.browser_editor')).toBeVisible();
 
     server.switchOff();
     server.drops = (path) => /\.css$|CodeEditor/.test(path);
     await manager.run('vi stack.yml');
-    await expect(page.locator('.editor').getByText(en.failed)).toBeVisible();
+    await expect(page.locator('.browser_editor').getByText(en.failed)).toBeVisible();
 
     server.switchOn();
     await backOnline(page);

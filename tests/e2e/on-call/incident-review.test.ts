@@ -25,7 +25,7 @@ test(
     const row = page.getByRole('listitem').filter({ hasText: 'First output to show the cause' });
     await expect(page.getByRole('heading', { level: 1 })).toHaveText(fault.title.en.replaceAll('`', ''));
     await expect(row).toContainText(line);
-    expect(await row.locator('.evidence').textContent()).toMatch(fault.evidence);
+    expect(await row.locator('.incident-review_evidence').textContent()).toMatch(fault.evidence);
     await expect(page.locator(`main a[href$="/en/${fault.lesson}/"]`)).toBeVisible();
     expect((await new AxeBuilder({ page }).include('main').analyze()).violations).toEqual([]);
 

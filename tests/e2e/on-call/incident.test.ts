@@ -42,7 +42,7 @@ test(
     await expect(clock).toHaveText(`${w.elapsed} 0:00`);
 
     // The skip link must not replace the incident in the address.
-    await page.locator('.skip a[href="#screens"]').press('Enter');
+    await page.locator('.skip-links_skip a[href="#screens"]').press('Enter');
     await page.keyboard.press('Enter');
     await page.keyboard.type('echo on call\n');
     await button(page, 'Show hint 1').press('Enter');
@@ -67,7 +67,7 @@ test(
     }
     await waitUntil(page, () => expect(button(page, w.goal.review)).toBeVisible({ timeout: 1000 }));
     await button(page, w.goal.review).press('Enter');
-    await expect(page.locator('.on-call-page')).toBeFocused();
+    await expect(page.locator('.on-call_on-call-page')).toBeFocused();
 
     await page.goBack();
     await expect(page.getByRole('heading', { level: 1 })).toHaveText(w.badLink.title);
@@ -81,7 +81,7 @@ testOnDisk('a hard incident closes the map, tests the repair, and asks for the c
   const [fault] = generateIncident(id).faults;
   const { question, events, looseEnds } = incidentDebriefWords.en;
   await page.goto(`/en/on-call/#incident=2-hard-${id.seed}`);
-  await expect(page.locator('.incident-report')).toHaveCSS('display', 'grid');
+  await expect(page.locator('.incident_incident-report')).toHaveCSS('display', 'grid');
   await new HostTerminal(page, 'swarm-manager').expectPrompt(120_000);
   const map = page.locator('#upper-pane');
   await expect(map).toHaveText(w.map.closed + w.map.open);
@@ -95,7 +95,7 @@ testOnDisk('a hard incident closes the map, tests the repair, and asks for the c
   }
   const { app } = planIncident(id);
   await repairWith(`docker service update -d --force ${app.name}_${app.services.web}`);
-  await expect(page.locator('.incident-goal')).toContainText('Not yet.', labTime);
+  await expect(page.locator('.incident_incident-goal')).toContainText('Not yet.', labTime);
   await repairWith(fault.repairs[0].commands.map(({ line }) => line).join('; '));
   await button(page, w.goal.review).press('Enter', labTime);
 
@@ -110,10 +110,10 @@ testOnDisk('a hard incident closes the map, tests the repair, and asks for the c
   await expect(page.getByText(looseEnds.failed)).toBeHidden();
 
   // Whether the needless restart counts as an outage depends on when it was typed.
-  const badge = page.locator('.incident-review header .badge').first();
+  const badge = page.locator('.incident-review_incident-review header .badge_badge').first();
   await expect(badge).toHaveText(/^Resolved · (clean|1 side effect)$/);
   const result = new RegExp(`Resolved in \\d+:\\d\\d · ${(await badge.textContent())!.split(' · ')[1]}`);
-  await expect(page.locator('.share-result')).toContainText(result);
+  await expect(page.locator('.incident-review_share-result')).toContainText(result);
   await page.evaluate(() => (location.hash = ''));
   await expect(page.getByRole('region', { name: 'Recent results' })).toContainText(result);
 });

@@ -28,7 +28,7 @@ for (const key of ['', 'Enter']) {
     const release = await hold(page, panel);
     const terminal = await openLesson(page);
     await terminal.expectPrompt();
-    const field = page.locator('.phone-input input');
+    const field = page.locator('.typing_phone-input input');
     await field.tap();
     await page.keyboard.type('hostname');
     if (key) await page.keyboard.press(key);
@@ -44,9 +44,9 @@ test('a command that is sent before the emulator is there is shown, and runs', a
   const release = await hold(page, /\/emulator-[^/]*\.js$/);
   const manager = await openLesson(page);
   await tab(page, 'lab').tap();
-  await page.locator('.phone-input input').fill('hostname');
+  await page.locator('.typing_phone-input input').fill('hostname');
   await page.getByRole('button', { name: en.send, exact: true }).tap();
-  await expect(page.locator('.preparing .keys')).toHaveText('hostname');
+  await expect(page.locator('.terminal_preparing .terminal_keys')).toHaveText('hostname');
   await release();
   const lines = [`${manager.prompt} hostname`, 'swarm-manager', manager.prompt];
   await expect.poll(async () => (await manager.rows()).slice(0, 3)).toEqual(lines);

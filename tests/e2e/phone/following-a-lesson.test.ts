@@ -10,7 +10,7 @@ test.use(phone);
 
 test('a solved step leads on from the lab', async ({ page }) => {
   await openTerminal(page, 'ko');
-  const onwards = page.locator('.sticky-step').locator('.btn.primary');
+  const onwards = page.locator('.phone-step_sticky-step').locator('.btn.primary');
   await expect(onwards).toBeHidden();
   await send(page, 'docker service create -d --name myweb --replicas 2 -p 80:80 nginx', 'ko');
   await closeKeyboard(page);

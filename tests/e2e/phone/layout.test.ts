@@ -17,8 +17,8 @@ test("the home page's terminal opens with its field and the hosts in sight, and 
   await page.getByRole('button', { name: homeWords.en.demo.openTerminal, exact: true }).tap();
   const terminal = new HostTerminal(page, 'swarm-manager');
   await terminal.expectPrompt();
-  await expect(page.locator('.phone-input input')).toBeInViewport({ ratio: 0.99 });
-  await expect(page.locator('.host:visible').last()).toBeInViewport({ ratio: 0.99 });
+  await expect(page.locator('.typing_phone-input input')).toBeInViewport({ ratio: 0.99 });
+  await expect(page.locator('.host_host:visible').last()).toBeInViewport({ ratio: 0.99 });
   const { height } = (await page.getByRole('button', { name: /^docker service update/ }).boundingBox())!;
   expect(height).toBeGreaterThanOrEqual(44);
   await send(page, 'echo $((6 * 7))');
@@ -34,10 +34,10 @@ for (const [name, viewport] of Object.entries({
     const terminal = await openTerminal(page);
     await page.setViewportSize(viewport);
     await expand(page, 'terminal').tap();
-    await page.locator('.phone-input input').focus();
+    await page.locator('.typing_phone-input input').focus();
     await expect.poll(async () => (await terminal.rows()).length).toBeLessThan(25);
     await expect.poll(async () => (await terminal.rows()).length).toBeGreaterThanOrEqual(10);
-    for (const control of await page.locator('.phone-input').getByRole('button').all())
+    for (const control of await page.locator('.typing_phone-input').getByRole('button').all())
       await expect(control).toBeInViewport({ ratio: 1 });
   });
 
@@ -76,14 +76,14 @@ test('a tap on the timeline goes back, and its words make way for typing', { tag
   await terminal.expectPrompt();
   await send(page, 'sleep 1; echo woke$((1+1))');
   await expect.poll(() => terminal.text()).toContain('woke2');
-  await expect(page.locator('.scrub')).toBeHidden();
+  await expect(page.locator('.timeline_scrub')).toBeHidden();
   await pressInLabMenu(page, en.showTime);
   const timeline = page.getByRole('slider', { name: timelineWords.en.label });
   const { width } = (await timeline.boundingBox())!;
   await timeline.tap({ position: { x: width / 2, y: 20 } });
-  const tip = timeline.locator('.tip');
+  const tip = timeline.locator('.timeline_tip');
   await expect(tip).toContainText(timelineWords.en.past);
   await expect(tip).toContainText(fill(timelineWords.en.latest, { what: 'sleep 1' }));
-  await page.locator('.phone-input input').focus();
+  await page.locator('.typing_phone-input input').focus();
   await expect(tip).toBeHidden();
 });

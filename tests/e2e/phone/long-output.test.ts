@@ -28,7 +28,7 @@ test(
     await closeKeyboard(page);
     await tab(page, 'text').tap();
     await setSpeed(page, 1000);
-    await expect(page.locator('.step[data-now] .goal')).toHaveClass(/\bmet\b/);
+    await expect(page.locator('.lesson-text_step[data-now] .goal_goal')).toHaveClass(/_met\b/);
     await tab(page, 'lab').tap();
     await expect.poll(() => terminal.rows()).toContain('200');
     await terminal.expectPrompt();
@@ -93,7 +93,7 @@ test('a table that is swiped sideways keeps its names in sight, and stops at its
 test('a sample output that is swiped sideways keeps its names in sight', async ({ page }) => {
   await page.goto('/ko/nodes/');
   await page.emulateMedia({ media: 'print' });
-  const sample = page.locator('.out.whole pre', { hasText: 'MANAGER STATUS' }).first();
+  const sample = page.locator('.prose_out.prose_whole pre', { hasText: 'MANAGER STATUS' }).first();
   await sample.evaluate((pre) => {
     pre.style.width = '300px';
     pre.scrollTo({ left: pre.scrollWidth });

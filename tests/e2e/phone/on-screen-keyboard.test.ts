@@ -25,11 +25,11 @@ test(
     await run.tap();
     await expect.poll(() => terminal.text()).toContain('docker service create');
     await expect(run).toBeInViewport();
-    await expect(page.locator('.diagram .cell').first()).toBeInViewport();
-    await page.locator('.phone-input input').tap();
+    await expect(page.locator('.diagram_diagram .workload-marks_cell').first()).toBeInViewport();
+    await page.locator('.typing_phone-input input').tap();
     await page.setViewportSize({ width: 768, height: 600 });
-    await expect(page.locator('.phone-input input')).toBeFocused();
-    await expect(page.locator('.phone-input input')).toBeInViewport({ ratio: 1 });
+    await expect(page.locator('.typing_phone-input input')).toBeFocused();
+    await expect(page.locator('.typing_phone-input input')).toBeInViewport({ ratio: 1 });
   },
 );
 
@@ -37,26 +37,26 @@ test('the keyboard covers neither the picture nor anything that one types with',
   await keepScreen(page, sizes.upright);
   const terminal = await openTerminal(page);
   await terminal.screen.tap();
-  await expect(page.locator('.phone-input input')).toBeFocused();
-  const controls = page.locator('.phone-input :is(input, button)');
+  await expect(page.locator('.typing_phone-input input')).toBeFocused();
+  const controls = page.locator('.typing_phone-input :is(input, button)');
   const expectRoom = async (rows: number): Promise<void> => {
     await expect(tab(page, 'text')).toBeHidden();
     for (const control of await controls.all()) await expect(control).toBeInViewport({ ratio: 1 });
     await expect.poll(async () => (await terminal.rows()).length).toBeGreaterThanOrEqual(rows);
-    await expect(page.locator('.diagram')).toBeInViewport();
+    await expect(page.locator('.diagram_diagram')).toBeInViewport();
     expect((await page.locator('#upper-pane').boundingBox())!.height).toBeGreaterThanOrEqual(130);
   };
   await page.setViewportSize({ width: 390, height: 500 });
   await expectRoom(5);
-  await expect(page.locator('.suggest .btn').first()).toBeInViewport();
+  await expect(page.locator('.phone-terminal_suggest .btn').first()).toBeInViewport();
   await page.getByRole('button', { name: en.moreKeys }).tap();
   await page.getByRole('button', { name: '$', exact: true }).tap();
-  await expect(page.locator('.phone-input input')).toHaveValue('$');
+  await expect(page.locator('.typing_phone-input input')).toHaveValue('$');
   // An iPhone's keyboard leaves about this much.
   for (const height of [420, 400]) {
     await page.setViewportSize({ width: 390, height });
     await expectRoom(5);
-    await expect(page.locator('.suggest .btn').first()).toBeInViewport();
+    await expect(page.locator('.phone-terminal_suggest .btn').first()).toBeInViewport();
   }
   await page.setViewportSize({ width: 390, height: 340 });
   await expectRoom(5);
@@ -72,7 +72,7 @@ test('the keyboard covers neither the picture nor anything that one types with',
     Object.defineProperties(visualViewport, { height: { value: 400 }, pageTop: { value: 300 } });
     visualViewport!.dispatchEvent(new Event('resize'));
   });
-  await expect.poll(() => page.locator('.app').boundingBox()).toMatchObject({ y: 300, height: 400 });
+  await expect.poll(() => page.locator('.app_app').boundingBox()).toMatchObject({ y: 300, height: 400 });
   await expectRoom(6);
 });
 
@@ -81,7 +81,7 @@ test('above the keyboard, the editor has room, returns from a long line, and sav
   await openTerminal(page);
   await send(page, 'vi notes.txt');
   await page.locator('.cm-content').tap();
-  const timeBar = page.locator('.lab .time');
+  const timeBar = page.locator('.work_lab .time_time');
   await expect(timeBar).toBeVisible();
   await page.setViewportSize({ width: 390, height: 460 });
   await expect(timeBar).toBeHidden();

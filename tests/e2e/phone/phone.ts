@@ -10,7 +10,7 @@ export const sizes = { upright: { width: 390, height: 844 }, onItsSide: { width:
 
 export const phone = { viewport: sizes.upright, hasTouch: true, isMobile: true };
 
-export const tab = (page: Page, view: 'text' | 'lab'): Locator => page.locator(`.mbar [value=${view}]`);
+export const tab = (page: Page, view: 'text' | 'lab'): Locator => page.locator(`.phone_mbar [value=${view}]`);
 
 /** The button that gives one half of the lab the other's room. */
 export const expand = (page: Page, half: 'map' | 'terminal'): Locator =>
@@ -26,10 +26,10 @@ export async function openTerminal(page: Page, language: Language = 'en'): Promi
 
 /** Types a line into the field of the phone and taps the button beside it. */
 export async function send(page: Page, line: string, language: Language = 'en'): Promise<void> {
-  await page.locator('.phone-input input').tap();
+  await page.locator('.typing_phone-input input').tap();
   await page.keyboard.type(line);
   await page.getByRole('button', { name: words[language].send, exact: true }).tap();
 }
 
 /** Ends typing, as a phone does when its keyboard is closed. */
-export const closeKeyboard = (page: Page): Promise<void> => page.locator('.phone-input input').blur();
+export const closeKeyboard = (page: Page): Promise<void> => page.locator('.typing_phone-input input').blur();

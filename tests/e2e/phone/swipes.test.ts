@@ -49,20 +49,20 @@ async function overshoot(page: Page, screen: Locator, run: (line: string) => Pro
 }
 
 for (const [view, target] of [
-  ['lab', '.screen'],
-  ['text', '.cmd pre'],
+  ['lab', '.terminal_screen'],
+  ['text', '.command-block_cmd pre'],
 ] as const)
   test(`a swipe to the right in the ${view} does not leave the lesson`, async ({ page }) => {
     await page.goto('/en/glossary/');
     const terminal = await openLesson(page, 'en');
     const lesson = page.url();
-    const tab = (name: string): Promise<void> => page.locator('.mbar').getByRole('button', { name }).tap();
+    const tab = (name: string): Promise<void> => page.locator('.phone_mbar').getByRole('button', { name }).tap();
     await tab(common[view]);
     await swipe(page, page.locator(`${target}:visible`).first(), 'right');
 
     await tab(common.lab);
     await terminal.expectPrompt();
-    await page.locator('.phone-input input').fill('echo $((6 * 7))');
+    await page.locator('.typing_phone-input input').fill('echo $((6 * 7))');
     await page.getByRole('button', { name: common.send, exact: true }).tap();
     await expect.poll(() => terminal.rows()).toContain('42');
     await expect(page).toHaveURL(lesson);
@@ -112,7 +112,7 @@ test('a swipe past the start of a table in an embedded lab does not leave the pa
   await host(`<meta name="viewport" content="width=device-width">${element(baseURL, '', 'lesson="self-healing"')}`);
   const [lab] = await EmbeddedLab.all(page);
   await lab!.start();
-  await overshoot(page, lab!.frame.locator('.screen:not([hidden])'), (line) => lab!.type(line));
+  await overshoot(page, lab!.frame.locator('.terminal_screen:not([hidden])'), (line) => lab!.type(line));
 });
 
 test("a swipe scrolls the page around an embedded lab whose terminal can't scroll any further", async ({
@@ -125,7 +125,7 @@ test("a swipe scrolls the page around an embedded lab whose terminal can't scrol
   const [lab] = await EmbeddedLab.all(page);
   await lab!.start();
   await lab!.type('seq 100');
-  const screen = lab!.frame.locator('.screen:not([hidden])');
+  const screen = lab!.frame.locator('.terminal_screen:not([hidden])');
   await expect(screen).toHaveCSS('touch-action', 'pan-down');
   await screen.scrollIntoViewIfNeeded();
   const before = await page.evaluate(() => scrollY);

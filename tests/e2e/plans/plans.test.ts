@@ -33,11 +33,11 @@ test('keys turn the slides of a lesson, and the teacher’s window follows and t
     await expect(more).toBeHidden();
   };
   await toLastPage();
-  await expect(page.locator('.step[data-now] h2')).toHaveText(first!);
+  await expect(page.locator('.lesson-text_step[data-now] h2')).toHaveText(first!);
   await page.keyboard.press('PageDown');
   await shown(second!);
   await noted(second!);
-  await expect(notes.locator('.next-slide')).toContainText(third!);
+  await expect(notes.locator('.plans_next-slide')).toContainText(third!);
   expect(await violations(notes)).toEqual([]);
   await toLastPage();
   await notes.getByRole('button', { name: plan.next, exact: true }).click();
@@ -54,7 +54,7 @@ test('a command that doesn’t fit on a slide waits for the next one', { tag: '@
   await page.setViewportSize({ width: 1280, height: 720 });
   await page.goto('/en/first-swarm/?slides');
   await expect(page.getByRole('button', { name: plan.more })).toBeVisible();
-  const command = page.locator('.step[data-now] .cmd').first();
+  const command = page.locator('.lesson-text_step[data-now] .command-block_cmd').first();
   const [box, text] = [(await command.boundingBox())!, (await page.locator('#text').boundingBox())!];
   const belowMiddle = text.y + text.height - (box.y + box.height / 2);
   await page.setViewportSize({ width: 1280, height: Math.round(720 - belowMiddle) });
@@ -66,13 +66,13 @@ test('a command that doesn’t fit on a slide waits for the next one', { tag: '@
 
 test('a booklet has the chosen handouts in their order, and the answers apart', { tag: '@full' }, async ({ page }) => {
   await page.goto(`/en/teach/handouts/?lessons=${stacks.id},${failure.id}`);
-  await expect(page.locator('.handouts h2:visible')).toContainText([stacks.title.en, failure.title.en]);
-  await expect(page.locator('.handouts .qr:visible')).toHaveCount(2);
+  await expect(page.locator('.plans_handouts h2:visible')).toContainText([stacks.title.en, failure.title.en]);
+  await expect(page.locator('.plans_handouts .sharing_qr:visible')).toHaveCount(2);
   await expect(page.getByText(plan.onlyHere)).toBeVisible();
-  await expect(page.locator('.handouts .recalled')).toHaveCount(0);
-  await expect(page.locator('.question-sheet h3:visible')).toContainText([stacks.title.en, failure.title.en]);
-  await expect(page.locator('.answer-key h3:visible')).toHaveCount(2);
+  await expect(page.locator('.plans_handouts .recall_recalled')).toHaveCount(0);
+  await expect(page.locator('.plans_question-sheet h3:visible')).toContainText([stacks.title.en, failure.title.en]);
+  await expect(page.locator('.plans_answer-key h3:visible')).toHaveCount(2);
   expect(await violations(page)).toEqual([]);
   await page.getByRole('checkbox', { name: plan.withAnswers }).uncheck();
-  await expect(page.locator('.answer-key')).toBeHidden();
+  await expect(page.locator('.plans_answer-key')).toBeHidden();
 });

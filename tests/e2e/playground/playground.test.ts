@@ -64,10 +64,10 @@ test('the example is drawn and takes typing before its emulator has arrived', as
   const released = new Promise<void>((resolve) => (release = resolve));
   await page.context().route('**/emulator-*.js', (route) => released.then(() => route.continue()));
   await page.goto('/en/lab/', { waitUntil: 'commit' });
-  await expect(page.locator('.diagram[data-diagram="replicas"]')).toContainText('shop_web');
+  await expect(page.locator('.diagram_diagram[data-diagram="replicas"]')).toContainText('shop_web');
   await page.locator('#screens').click();
   await page.keyboard.type('echo $((6 * 7))\n');
-  await expect(page.locator('.preparing .keys')).toContainText('echo');
+  await expect(page.locator('.terminal_preparing .terminal_keys')).toContainText('echo');
   release();
   await expect.poll(() => new HostTerminal(page, 'swarm-manager').text()).toMatch(/^42$/m);
 });
@@ -125,7 +125,7 @@ test(
     await page.goto('/en/lab/');
     await new HostTerminal(page, 'swarm-manager').expectPrompt();
     await page.getByRole('tab', { name: en.editor }).click();
-    await page.locator('.editor .files').getByRole('button', { name: 'shop.yml' }).click();
+    await page.locator('.browser_editor .browser_files').getByRole('button', { name: 'shop.yml' }).click();
     await page.locator('.view-line', { hasText: 'services:' }).click();
     await page.keyboard.press('End');
     await page.keyboard.insertText(' # TOKEN=hunter2');
@@ -136,7 +136,7 @@ test(
     await expect(rehearsal.getByRole('tabpanel')).toContainText('services: # TOKEN=hunter2');
     await rehearsal.close();
 
-    await page.locator('.editor').getByRole('button', { name: en.save }).first().click();
+    await page.locator('.browser_editor').getByRole('button', { name: en.save }).first().click();
     await expect(page.getByRole('button', { name: en.discard })).toBeHidden();
     await page.getByRole('button', { name: en.labMenu }).click();
     await page.getByRole('button', { name: en.shareLab }).click();
@@ -234,8 +234,8 @@ test(
 
     const stateOnly = page.getByRole('button', { name: denseMapWords.en.stateOnly });
     await stateOnly.click();
-    await expect(page.locator('.tile .task .st-running').first()).toBeVisible();
-    await expect(page.locator('.tile .hexg')).toHaveCount(0);
+    await expect(page.locator('.dense-map_tile .dense-map_task .status_st-running').first()).toBeVisible();
+    await expect(page.locator('.dense-map_tile .status_hexg')).toHaveCount(0);
     await expect(problems).toHaveCount(6);
     await stateOnly.click();
 
@@ -248,7 +248,7 @@ test('a lab that is renamed in another tab stays one lab', { tag: '@full' }, asy
   const manager = new HostTerminal(page, 'swarm-manager');
   await manager.enter();
   await manager.run('echo one > note');
-  const saved = '.saved-labs li';
+  const saved = '.workbench_saved-labs li';
   await expect(page.locator(saved)).toHaveCount(1);
   const other = await context.newPage();
   await other.goto('/en/lab/');

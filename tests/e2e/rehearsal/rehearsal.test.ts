@@ -27,12 +27,12 @@ test('a draft from the former form is rehearsed, watched, exported and fixed', a
   await page.goto('/en/lab/#rehearsal');
   await expect(page).toHaveURL('/en/rehearse/');
   const editor = page.getByRole('textbox', { name: w.tabs.stack });
-  const finding = page.locator('.caused .finding').first();
+  const finding = page.locator('.rehearsal-report_caused .rehearsal-report_finding').first();
   const watch = finding.getByRole('button', { name: w.watch.open });
   await expect(watch).toBeVisible(whileRehearsing);
   await expect(finding.getByRole('heading')).toBeInViewport({ ratio: 1 });
-  await expect(page.locator('.cm-pins .number').first()).toBeVisible();
-  await expect(page.locator('.changed-services')).toContainText('TOKEN=hunter2');
+  await expect(page.locator('.cm-pins .parts_number').first()).toBeVisible();
+  await expect(page.locator('.rehearsal-report_changed-services')).toContainText('TOKEN=hunter2');
   expect(await violations(page)).toEqual([]);
 
   await watch.click();
@@ -86,7 +86,7 @@ test('a Compose folder is converted, fixed, opened in a lab and downloaded', asy
     'services:\n  web:\n    build: .\n    ports: ["80:80"]\n    env_file: .env\n',
   );
   await page.goto('/en/rehearse/');
-  await page.locator('.start [webkitdirectory]').setInputFiles(folder);
+  await page.locator('.conversion_start [webkitdirectory]').setInputFiles(folder);
   await page.getByRole('button', { name: fill(w.project.addFile, { name: '.env' }) }).click();
   await page.getByRole('textbox', { name: '.env' }).fill('export TOKEN="hunter2"');
   await page.keyboard.press('Control+Enter');
@@ -95,16 +95,16 @@ test('a Compose folder is converted, fixed, opened in a lab and downloaded', asy
   await page.keyboard.press('Enter');
   await page.getByRole('button', { name: w.fix.add }).click(whileRehearsing);
   await expect(page.getByText(/In the next release, none of \d+ requests failed/)).toBeVisible(whileRehearsing);
-  await expect(page.locator('.compared')).toHaveAttribute('data-verdict', 'same');
+  await expect(page.locator('.conversion_compared')).toHaveAttribute('data-verdict', 'same');
   await page.getByRole('heading', { name: w.project.guide.title }).click();
-  await expect(page.locator('.deploy-guide')).toContainText('docker login ghcr.io');
+  await expect(page.locator('.conversion_deploy-guide')).toContainText('docker login ghcr.io');
 
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: w.project.download }).click();
   const files = unzipSync(await readFile(await (await download).path()));
   expect(strFromU8(files['swarm/stack.yml']!)).toContain('healthcheck:');
   expect(strFromU8(files['swarm/variables.sh']!)).not.toContain('hunter2');
-  const key = await page.locator('.download-key pre').innerText();
+  const key = await page.locator('.conversion_download-key pre').innerText();
   for (const name of ['variables.sh', 'passwords.enc']) await writeFile(`${folder}/${name}`, files[`swarm/${name}`]!);
   const load = ['-c', '. ./variables.sh && printf %s "$TOKEN"'];
   expect(spawnSync('bash', load, { cwd: folder, input: `${key}\n`, encoding: 'utf8' }).stdout).toBe('hunter2');

@@ -12,10 +12,10 @@ test('a finished lesson comes back for review with other names, which leaves the
     await manager.expectPrompt();
     await manager.run(`docker service create -d --name ${everywhere} --mode global nginx`);
     await manager.run(`docker service create -d --name ${replicated} --replicas ${replicas} nginx`);
-    await expect(page.locator('.ending')).toBeVisible();
+    await expect(page.locator('.lesson-text_ending')).toBeVisible();
   };
   const progress = () => page.evaluate(() => localStorage.getItem('swarmbox:progress:service-modes'));
-  const due = page.locator('.review-due');
+  const due = page.locator('.front-page_review-due');
 
   await setDay(page, '2027-01-13');
   await page.goto('/en/service-modes/#on-your-own');
@@ -33,18 +33,18 @@ test('a finished lesson comes back for review with other names, which leaves the
   await page.getByRole('link', { name: review.start }).press('Enter');
   await manager.expectPrompt();
   // As in a lesson, nothing comes after the goal.
-  await expect(page.locator('.step > :last-child .goal')).toBeVisible();
+  await expect(page.locator('.lesson-text_step > :last-child .goal_goal')).toBeVisible();
   await page.getByRole('button', { name: 'Hint' }).click();
   await solve('monitor', 'orders', 4);
-  await expect(page.locator('.ending')).toContainText('this task will come back tomorrow');
+  await expect(page.locator('.lesson-text_ending')).toContainText('this task will come back tomorrow');
   await readToEnd(page);
   await expect(forwardButton(page)).toHaveAccessibleName(review.back);
   await forwardButton(page).click();
-  await expect(page.locator('.review-summary')).toContainText("You're done for today.");
+  await expect(page.locator('.review_review-summary')).toContainText("You're done for today.");
 
   await page.goto('/en/review/service-modes/');
-  await expect(page.locator('.step')).toContainText('it takes six copies');
-  await expect(page.locator('.dock')).toContainText('Create probe and search');
+  await expect(page.locator('.lesson-text_step')).toContainText('it takes six copies');
+  await expect(page.locator('.dock_dock')).toContainText('Create probe and search');
 
   expect(await progress()).toBe(before);
   await page.goto('/en/service-modes/');

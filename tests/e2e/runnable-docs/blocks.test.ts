@@ -39,7 +39,7 @@ test('a page loads 16 kB at most and nothing moves, until its blocks build a swa
   expect(loaded.reduce((sum, path) => sum + gzipSync(readFileSync(`dist${path}`)).length, 0)).toBeLessThan(16_000);
 
   await reader.run(0, 'Ran on manager1');
-  await expect(reader.dock.locator('.replacement')).toHaveText('<MANAGER-IP> → 10.1.2.3');
+  await expect(reader.dock.locator('.dock-lab_replacement')).toHaveText('<MANAGER-IP> → 10.1.2.3');
   await reader.run(1, 'Ran on worker1');
   await reader.run(2, 'Saved on manager1');
   expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
@@ -84,7 +84,7 @@ test('commands queue behind a busy terminal, and a placeholder waits for the rea
 
   await reader.run(2, 'Stop');
   await reader.expectRow('root@manager1:~# echo <NAME> came');
-  await expect(reader.dock.locator('.screen:not([hidden]) textarea')).toBeFocused();
+  await expect(reader.dock.locator('.terminal_screen:not([hidden]) textarea')).toBeFocused();
   await page.keyboard.type('Kim\n');
   await reader.expectRow('Kim came');
   await reader.expectRow('Kim left');
@@ -95,7 +95,7 @@ test('commands queue behind a busy terminal, and a placeholder waits for the rea
   await reader.dock.getByRole('button', { name: 'Run', exact: true }).click();
   await reader.expectRow('Kim is back');
   await expect(reader.button(3)).toContainText('Ran on');
-  await reader.dock.locator('.screen:not([hidden])').click();
+  await reader.dock.locator('.terminal_screen:not([hidden])').click();
   await page.keyboard.type('sleep 600\n');
 
   await reader.run(1, 'Stop');
@@ -126,7 +126,7 @@ test('someone who starts in the middle is offered the blocks above, by keyboard 
   await page.keyboard.press('Tab');
   await page.keyboard.press('Tab');
   await page.keyboard.press('Enter');
-  await expect(reader.dock.locator('.screen:not([hidden]) textarea')).toBeFocused();
+  await expect(reader.dock.locator('.terminal_screen:not([hidden]) textarea')).toBeFocused();
   for (const key of ['Escape', 'Tab', 'Enter']) await page.keyboard.press(key);
   await expect(reader.button(3)).toBeFocused();
 });
@@ -140,7 +140,7 @@ test('the dock says when a command needs the reader', { tag: '@full' }, async ({
   await expect(reader.button(0)).toBeFocused();
 
   await reader.button(1).dblclick();
-  await expect(reader.dock.locator('.screen:not([hidden]) textarea')).toBeFocused();
+  await expect(reader.dock.locator('.terminal_screen:not([hidden]) textarea')).toBeFocused();
   await page.keyboard.type('y\n');
   await reader.expectRow('Total reclaimed space: 0B');
 
@@ -167,7 +167,7 @@ test('the reader chooses hosts, undoes, hides and resizes', { tag: '@full' }, as
   await reader.dock.getByRole('button', { name: /^Undo/ }).click();
   await expect(reader.button(0)).toContainText('Ran on web');
 
-  await reader.dock.locator('.screen:not([hidden])').click();
+  await reader.dock.locator('.terminal_screen:not([hidden])').click();
   await page.keyboard.type('ssh web\n');
   await reader.expectRow('root@web:~#');
   await page.keyboard.type('half a line');
@@ -256,11 +256,12 @@ test('a block waits for its editor, which gets the focus', { tag: '@full' }, asy
   const reader = new DocsPage(page);
   const write = async (block: number, text: string): Promise<void> => {
     await reader.run(block, 'Stop');
-    await expect(reader.dock.locator('.file textarea')).toBeFocused();
+    await expect(reader.dock.locator('.dock-lab_file textarea')).toBeFocused();
     await page.keyboard.type(`${text}\n`);
   };
   await write(0, 'one');
-  for (const name of ['Save', 'Close']) await reader.dock.locator('.file').getByRole('button', { name }).click();
+  for (const name of ['Save', 'Close'])
+    await reader.dock.locator('.dock-lab_file').getByRole('button', { name }).click();
   await reader.expectRow('one');
   await write(1, 'two');
   await reader.run(2);
@@ -303,7 +304,7 @@ test.describe('on a phone', () => {
       expect(await gap()).toBeGreaterThanOrEqual(0);
       expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
       await reader.dock.getByRole('button', { name: 'Cluster' }).tap();
-      await expect(reader.dock.locator('.map')).toBeVisible();
+      await expect(reader.dock.locator('.machines_map')).toBeVisible();
     },
   );
 
@@ -313,7 +314,7 @@ test.describe('on a phone', () => {
     for (const name of [/^Undo/, /^Start over/]) {
       await reader.run(0);
       await expect(reader.dock.getByRole('tab', { name: 'worker2' })).toBeInViewport({ ratio: 0.95 });
-      await reader.dock.locator('.tabs .more-menu > button').tap();
+      await reader.dock.locator('.tabs_tabs .more-menu_more-menu > button').tap();
       await reader.dock.getByRole('button', { name }).tap();
       await expect(reader.button(0)).toHaveText('Run');
     }

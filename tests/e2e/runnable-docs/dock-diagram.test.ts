@@ -25,12 +25,12 @@ for (const language of languages)
     const blocks = [setup.join('; '), ...requests.map(([line]) => line)].map((line) => code(`$ ${line}`));
     await host(docs(baseURL, blocks.join(''), `blocks lang="${language}"`));
     const reader = new DocsPage(page);
-    const diagram = reader.dock.locator('.diagram');
+    const diagram = reader.dock.locator('.diagram_diagram');
     await reader.run(0, /manager/);
     for (const [i, [line, address]] of requests.entries()) {
       await reader.button(i + 1).click();
-      await expect(diagram.locator('.sequence')).toContainText(address);
-      await expect(diagram.locator('.sentence > .pin')).toBeHidden();
+      await expect(diagram.locator('.shapes_sequence')).toContainText(address);
+      await expect(diagram.locator('.diagram_sentence > .shapes_pin')).toBeHidden();
       await expect.poll(() => layoutFaults(diagram), { message: line }).toEqual([]);
     }
   });
@@ -39,9 +39,9 @@ test('a service’s replicas stay in a row beside its published port', async ({ 
   await host(docs(baseURL, code('$ docker service create -d --name web --replicas 4 -p 8080:80 nginx')));
   const reader = new DocsPage(page);
   await reader.run(0);
-  const banner = reader.dock.locator('.across.above', { hasText: ':8080' });
+  const banner = reader.dock.locator('.map-layout_across.map-layout_above', { hasText: ':8080' });
   await expect(banner).toContainText('4 running', labTime);
   const tops = (): Promise<number[]> =>
-    banner.locator('.shape-hex').evaluateAll((all) => all.map((each) => each.getBoundingClientRect().top));
+    banner.locator('.shapes_shape-hex').evaluateAll((all) => all.map((each) => each.getBoundingClientRect().top));
   await expect.poll(async () => new Set(await tops()).size).toBe(1);
 });

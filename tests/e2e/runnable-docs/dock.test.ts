@@ -6,7 +6,7 @@ test('the dock names a host that it lacks', async ({ page, host, baseURL }) => {
   await host(docs(baseURL, `<!-- swarmbox host=wroker2 -->${code('$ hostname')}`));
   const reader = new DocsPage(page);
   await reader.run(0);
-  await expect(reader.dock.locator('.notice')).toContainText('asks for wroker2');
+  await expect(reader.dock.locator('.notice_notice')).toContainText('asks for wroker2');
 });
 
 for (const [file, command] of [

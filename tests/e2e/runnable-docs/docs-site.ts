@@ -23,7 +23,7 @@ export class DocsPage {
   }
 
   async rows(): Promise<string[]> {
-    const texts = await this.dock.locator('.screen:not([hidden]) .xterm-rows > div').allTextContents();
+    const texts = await this.dock.locator('.terminal_screen:not([hidden]) .xterm-rows > div').allTextContents();
     return texts.map((text) => text.replaceAll('\u00a0', ' ').trimEnd());
   }
 

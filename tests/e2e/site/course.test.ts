@@ -54,12 +54,12 @@ test(
   async ({ page }) => {
     await storeDone(page);
     await page.goto('/ko/');
-    await expect(page.locator('.hero')).toContainText(`수업 ${course.length}개를 모두 마쳤어요`);
-    await page.locator('.hero .primary').click();
+    await expect(page.locator('.front-page_hero')).toContainText(`수업 ${course.length}개를 모두 마쳤어요`);
+    await page.locator('.front-page_hero .primary').click();
     await expect(page.getByRole('heading', { level: 1 })).toHaveText(challengeWords.ko.title);
     await page.goto('/ko/commands/');
     await expect(page.getByRole('heading', { level: 1 })).toHaveText(cheatSheetWords.ko.all);
-    const card = page.locator('.sheet-cards section').nth(3);
+    const card = page.locator('.commands_sheet-cards section').nth(3);
     await expect(card.getByText('docker service scale SERVICE=N')).toBeVisible();
     await expect(card).toContainText('태스크 수 바꾸기');
     expect(await violations(page)).toEqual([]);
@@ -97,13 +97,13 @@ for (const size of [
       await manager.run('docker service create -d --name api --replicas 5 nginx');
       await readToEnd(page);
       // The lesson's other steps are still to do.
-      await expect(page.locator('.finish-card.unfinished')).toBeInViewport();
-      await expect(page.locator('.recap')).toBeVisible();
+      await expect(page.locator('.finish_finish-card.unfinished')).toBeInViewport();
+      await expect(page.locator('.lesson-text_recap')).toBeVisible();
       await expect(card).toContainText('docker service scale SERVICE=N');
-      expect(await violations(page, { within: '.work > main' })).toEqual([]);
-      await expect(page.locator('.foot').getByRole('link', { name: 'Project 1' })).toBeInViewport({ ratio: 1 });
+      expect(await violations(page, { within: '.work_work > main' })).toEqual([]);
+      await expect(page.locator('.work_foot').getByRole('link', { name: 'Project 1' })).toBeInViewport({ ratio: 1 });
       // There is only one such button, although the recap's text may link to that lesson too.
-      await page.locator('.work a.btn:visible').click();
+      await page.locator('.work_work a.btn:visible').click();
       await expect(page).toHaveURL('/en/shop-servers/');
     },
   );
@@ -120,7 +120,7 @@ test('a lab that was used for long says how far it is while it is replayed', { t
     const seen = new Set<string>();
     Object.assign(globalThis, { seen });
     new MutationObserver(() => {
-      const text = document.querySelector('.preparing')?.textContent;
+      const text = document.querySelector('.terminal_preparing')?.textContent;
       if (text) seen.add(text);
     }).observe(document, { subtree: true, childList: true, characterData: true });
   });
@@ -135,5 +135,5 @@ test('a lab that was used for long says how far it is while it is replayed', { t
     seen.join('\n'),
   ).toBe(true);
   expect(shares).toEqual(shares.toSorted((a, b) => a - b));
-  await expect(page.locator('.preparing')).toHaveCount(0);
+  await expect(page.locator('.terminal_preparing')).toHaveCount(0);
 });

@@ -38,8 +38,10 @@ for (const [turn, path] of pages.sort().entries())
       await page.goto(path.endsWith('/handouts/') ? `${path}?lessons=ingress,jobs` : path);
       await expect.poll(() => [...loading].map((request) => request.url())).toEqual([]);
       // Other labs are in the HTML, but the playground's appears later.
-      if (/^\/\w+\/lab\/$/.test(path)) await expect(page.locator('.lower')).toBeAttached();
-      await expect(page.locator('astro-island[ssr], html:not([data-prompt]) .lower, .preparing')).toHaveCount(0);
+      if (/^\/\w+\/lab\/$/.test(path)) await expect(page.locator('.work_lower')).toBeAttached();
+      await expect(
+        page.locator('astro-island[ssr], html:not([data-prompt]) .work_lower, .terminal_preparing'),
+      ).toHaveCount(0);
       for (const width of widths) {
         await page.setViewportSize({ width, height: 800 });
         if (axeWidths.includes(width))

@@ -52,11 +52,11 @@ test(
     await manager.run('vi stack.yml');
     await expect(page.locator('.monaco-editor .view-lines')).toBeVisible();
     await page.getByRole('tab', { name: en.browser, exact: true }).click();
-    await expect(page.locator('.browser')).toBeVisible();
+    await expect(page.locator('.browser_browser')).toBeVisible();
 
     await page.getByRole('button', { name: en.search }).click();
     await page.getByRole('searchbox').fill('quorum');
-    await page.locator('.finder a').first().click();
+    await page.locator('.top_finder a').first().click();
     await expect(page).toHaveURL(new RegExp(`^${server.address}en/`));
 
     await page.goto(`${server.address}en/service-modes/`);
@@ -79,12 +79,12 @@ for (const missing of ['nothing', 'ko/nodes/no/such/step/', 'nothing/'])
     async ({ page, server }) => {
       const response = await page.goto(server.address + missing);
       expect(response?.status()).toBe(404);
-      await expect(page.locator('header.top')).toHaveCSS('display', 'flex');
+      await expect(page.locator('header.top_top')).toHaveCSS('display', 'flex');
       // An address that names no language gets the browser's.
       const [language, words] = missing.startsWith('ko/') ? (['ko', ko] as const) : (['en', en] as const);
       await page.getByRole('button', { name: words.search }).click();
       await page.getByRole('searchbox').fill('quorum');
-      await expect(page.locator('.finder a').first()).toBeVisible();
+      await expect(page.locator('.top_finder a').first()).toBeVisible();
       await page.getByRole('button', { name: words.close }).click();
       await page.getByRole('link', { name: notFoundWords[language].home }).click();
       await expect(page).toHaveURL(`${server.address}${language}/`);

@@ -10,16 +10,16 @@ import { HostTerminal } from '../host-terminal.ts';
 
 const { demo } = homeWords.en;
 const button = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true });
-const runningTasks = (page: Page): Locator => page.locator('.map').getByRole('button', { name: /Running$/ });
-const isLive = (page: Page): Promise<void> => expect(page.locator('.picture')).toHaveCount(0);
+const runningTasks = (page: Page): Locator => page.locator('.machines_map').getByRole('button', { name: /Running$/ });
+const isLive = (page: Page): Promise<void> => expect(page.locator('.home-lab_picture')).toHaveCount(0);
 
 /** The play state of each dot. */
 const dots = (page: Page): Promise<string[]> =>
-  page.locator('.dots i').evaluateAll((all) => all.map((dot) => dot.getAnimations()[0]?.playState ?? 'gone'));
+  page.locator('.visitors_dots i').evaluateAll((all) => all.map((dot) => dot.getAnimations()[0]?.playState ?? 'gone'));
 
 /** The ages, in milliseconds, of the dots that match no request by the lab's clock. */
 const misplacedDots = (page: Page): Promise<number[]> =>
-  page.locator('.dots i').evaluateAll(async (all) => {
+  page.locator('.visitors_dots i').evaluateAll(async (all) => {
     const animations = all.flatMap((dot) => dot.getAnimations());
     await Promise.all(animations.map(({ ready }) => ready));
     const { lab, drawn } = document.labPage!;
@@ -33,7 +33,7 @@ const misplacedDots = (page: Page): Promise<number[]> =>
 test('visitors keep getting answers through a power cut, and the captions follow the cluster', async ({ page }) => {
   await page.goto('/en/');
   await isLive(page);
-  const caption = page.locator('.caption p');
+  const caption = page.locator('.home-lab_caption p');
   await expect.poll(() => dots(page)).toContain('running');
   await button(page, en.pause).click();
   await expect.poll(async () => [...new Set(await dots(page))]).toEqual(['paused']);
@@ -43,21 +43,21 @@ test('visitors keep getting answers through a power cut, and the captions follow
   await button(page, demo.cut).click();
   await expect(caption).toContainText("the manager doesn't know yet");
   await page.evaluate(() => document.labPage!.lab.time.setSpeed(10));
-  await expect(page.locator('.visits .key')).toContainText('failed');
+  await expect(page.locator('.visitors_visits .visitors_key')).toContainText('failed');
   await expect(caption).toContainText('nobody had to step in');
   await button(page, demo.turnOn).click();
   await expect(caption).toContainText("Swarm doesn't move healthy containers");
   await expect(runningTasks(page)).toHaveCount(3);
-  await expect(page.locator('.map .cell.past')).toHaveCount(0);
+  await expect(page.locator('.machines_map .workload-marks_cell.workload-marks_past')).toHaveCount(0);
 
   // On a narrow phone, a task's name still takes only one line.
   const size = page.viewportSize()!;
   await page.setViewportSize({ width: 360, height: 740 });
-  await expect(runningTasks(page).first().locator('.who > :first-child')).toHaveCSS('height', '15px');
+  await expect(runningTasks(page).first().locator('.workloads_who > :first-child')).toHaveCSS('height', '15px');
   await page.setViewportSize(size);
 
   await button(page, 'Open 192.168.99.102:8080 in the browser').first().click();
-  await expect(page.frameLocator('.browser iframe').locator('body')).toContainText('web 1.0');
+  await expect(page.frameLocator('.browser_browser iframe').locator('body')).toContainText('web 1.0');
 });
 
 test('with reduced motion, a sentence takes the place of the dots', { tag: '@full' }, async ({ page }) => {
@@ -65,10 +65,10 @@ test('with reduced motion, a sentence takes the place of the dots', { tag: '@ful
   await page.goto('/en/');
   await isLive(page);
   await button(page, demo.cut).click();
-  await expect(page.locator('.visits .sentence')).toHaveText(
+  await expect(page.locator('.visitors_visits .visitors_sentence')).toHaveText(
     /^Of the last 60 requests to port 8080 on 2 hosts, \d+ were answered by 3 containers running 1\.0, \d timed out\.$/,
   );
-  expect((await page.locator('.visits .sentence').boundingBox())!.width).toBeGreaterThan(300);
+  expect((await page.locator('.visitors_visits .visitors_sentence').boundingBox())!.width).toBeGreaterThan(300);
   expect(await dots(page)).toEqual([]);
   expect(await violations(page)).toEqual([]);
 });
@@ -82,7 +82,7 @@ for (const [name, size] of Object.entries({
     const release = await hold(page, /\.js$/);
     await page.goto('/en/', { waitUntil: 'commit' });
     await expect(runningTasks(page)).toHaveCount(3);
-    const words = (): Promise<string[]> => page.locator('.map:visible, .caption').allInnerTexts();
+    const words = (): Promise<string[]> => page.locator('.machines_map:visible, .home-lab_caption').allInnerTexts();
     const drawn = await words();
     await release();
     await isLive(page);
@@ -95,7 +95,7 @@ for (const [name, size] of Object.entries({
     await page.evaluate(() => document.labPage!.terminals.runCommand('swarm-manager', 'docker service scale shop=9'));
     await expect(runningTasks(page)).toHaveCount(9);
     await page.reload({ waitUntil: 'domcontentloaded' });
-    expect(await page.locator('.picture').isVisible()).toBe(false);
+    expect(await page.locator('.home-lab_picture').isVisible()).toBe(false);
     await expect(runningTasks(page)).toHaveCount(9);
     await button(page, en.restart).click();
     await expect(button(page, demo.cut)).toBeVisible();
@@ -105,8 +105,8 @@ test('a suggested command releases a new version to the visitors', { tag: '@full
   await page.goto('/en/');
   await button(page, demo.openTerminal).click();
   await page.getByRole('button', { name: /^docker service update/ }).click();
-  await expect(page.locator('.visits .key')).toContainText('1.1');
-  await expect(page.locator('.tape .old').first()).toBeVisible();
+  await expect(page.locator('.visitors_visits .visitors_key')).toContainText('1.1');
+  await expect(page.locator('.visitors_tape .visitors_old').first()).toBeVisible();
 });
 
 test('Next follows the Compose route in either language, and the course without it', async ({ page }) => {

@@ -57,8 +57,8 @@ test('the sidebar leads to every page', async ({ page }) => {
   await sidebar.getByText('The emulator', { exact: true }).click();
   await sidebar.getByRole('link', { name: 'Networks' }).click();
   await expect(page).toHaveURL('/en/docs/networks/');
-  await expect(page.locator('footer.site')).toContainText(`Swarmbox ${packageVersion()}`);
-  const [repository] = await page.locator('footer.site .release a').all();
+  await expect(page.locator('footer.footer_site')).toContainText(`Swarmbox ${packageVersion()}`);
+  const [repository] = await page.locator('footer.footer_site .footer_release a').all();
   expect(await repository?.getAttribute('href')).toBe(packageRepository());
   expect(await violations(page)).toEqual([]);
 });
@@ -75,10 +75,10 @@ test(
     await page.setViewportSize({ width: 390, height: 844 });
     await page.emulateMedia({ colorScheme: 'dark' });
     await page.goto('/ko/real/');
-    await page.locator('footer.site a[href$="docs/"]').click();
+    await page.locator('footer.footer_site a[href$="docs/"]').click();
     await page.getByRole('link', { name: 'Teaching a class' }).click();
     await expect(page).toHaveURL('/en/docs/classroom/');
-    await expect(page.locator('.topic img').first()).not.toHaveJSProperty('naturalWidth', 0);
+    await expect(page.locator('.manual_topic img').first()).not.toHaveJSProperty('naturalWidth', 0);
     expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBeLessThanOrEqual(0);
     expect(await violations(page)).toEqual([]);
     await page.locator('[data-language="ko"]').click();

@@ -71,9 +71,9 @@ test.describe('a lesson in plain Markdown', { tag: '@full' }, () => {
   });
 
   test('can be followed with its buttons, and has a goal only where it has a check', async ({ page }) => {
-    const [step, screen] = [page.locator('.step[data-now]'), page.locator('.xterm-rows').first()];
+    const [step, screen] = [page.locator('.lesson-text_step[data-now]'), page.locator('.xterm-rows').first()];
     await page.goto(`${server.address}en/our-shop/`);
-    await expect(page.locator('.introduction a')).toHaveCount(0);
+    await expect(page.locator('.lesson-text_introduction a')).toHaveCount(0);
     await expect(dockOf(page)).toContainText('There’s a command to try.');
     await expect(page.getByText(/^(Goal|Goal met|Hint)$/).filter({ visible: true })).toHaveCount(0);
     await page.reload();
@@ -83,13 +83,13 @@ test.describe('a lesson in plain Markdown', { tag: '@full' }, () => {
     await step.locator('[data-run]').first().click();
     await expect(screen).toContainText('Every 2.0s');
     await step.locator('[data-run]').last().click();
-    await expect(page.locator('.lower .notice')).toContainText(/This terminal is busy.*export NAME=shop/);
+    await expect(page.locator('.work_lower .notice_notice')).toContainText(/This terminal is busy.*export NAME=shop/);
     await screen.click({ force: true });
     await page.keyboard.press('Control+c');
     await expect(screen).toContainText('export NAME=shop');
 
     await goOn(page);
-    await expect(step.locator('.of-file')).toContainText(/^File shop.yml on swarm-manager\s*services:/);
+    await expect(step.locator('.command-block_of-file')).toContainText(/^File shop.yml on swarm-manager\s*services:/);
     await step.getByRole('button', { name: 'Save' }).click();
     await step.locator('[data-run]').last().click();
     await expect(screen).toContainText('Creating service shop_web');
@@ -101,17 +101,20 @@ test.describe('a lesson in plain Markdown', { tag: '@full' }, () => {
 
   test('opens at a later step with the earlier commands done', async ({ page }) => {
     await page.goto(`${server.address}en/our-shop/#scale`);
-    await expect(page.locator('.step[data-now] .goal-text p')).toContainText('shop_web');
-    await page.locator('.step[data-now] [data-run]').click();
+    await expect(page.locator('.lesson-text_step[data-now] .goal_goal-text p')).toContainText('shop_web');
+    await page.locator('.lesson-text_step[data-now] [data-run]').click();
     await expect(dockOf(page)).toContainText('Goal met');
   });
 
   test('stops a command with Ctrl+C outside the terminal, or with a button', async ({ page }) => {
-    const [buttons, screen] = [page.locator('.step[data-now] [data-run]'), page.locator('.xterm-rows').first()];
+    const [buttons, screen] = [
+      page.locator('.lesson-text_step[data-now] [data-run]'),
+      page.locator('.xterm-rows').first(),
+    ];
     await page.goto(`${server.address}en/our-shop/`);
     await buttons.first().click();
     await expect(screen).toContainText('Every 2.0s');
-    await page.locator('.step[data-now] h2').selectText();
+    await page.locator('.lesson-text_step[data-now] h2').selectText();
     await page.keyboard.press('Control+c');
     await buttons.last().click();
     await page.getByRole('button', { name: 'Stop the current one' }).click();
@@ -128,15 +131,15 @@ test.describe('a lesson in plain Markdown', { tag: '@full' }, () => {
     await goOn(page);
     await expect(dockOf(page)).toContainText('Save shop.yml');
     await page.getByRole('button', { name: 'Prepare the cluster' }).click();
-    await page.locator('.step[data-now] [data-run]').click();
+    await page.locator('.lesson-text_step[data-now] [data-run]').click();
     await expect(dockOf(page)).toContainText('Goal met');
     for (const [name, address] of [
       ['http://swarm-worker1:8080', /worker1:8080/],
       ['the shop', /\.101:8080/],
     ] as const) {
       await page.getByRole('button', { name, exact: true }).click();
-      await expect(page.locator('.upper input:visible').first()).toHaveValue(address);
-      await expect(page.locator('.upper iframe')).toBeVisible();
+      await expect(page.locator('.work_upper input:visible').first()).toHaveValue(address);
+      await expect(page.locator('.work_upper iframe')).toBeVisible();
     }
   });
 
@@ -150,7 +153,7 @@ test.describe('a lesson in plain Markdown', { tag: '@full' }, () => {
     await expect(dockOf(page)).toContainText('There’s a command to try.');
     await page.goto(home);
     await page.getByRole('link', { name: 'Resume lesson 1, step 2' }).click();
-    await page.locator('.step[data-now] [data-run]').click();
+    await page.locator('.lesson-text_step[data-now] [data-run]').click();
     await expect.poll(() => page.evaluate(() => Object.values(localStorage).join())).toContain('"isEndUnread":false');
     await page.goto(home);
     await expect(page.locator('[data-far]')).toBeVisible();
@@ -160,7 +163,7 @@ test.describe('a lesson in plain Markdown', { tag: '@full' }, () => {
   test('has its text in an embed, without being asked for it', async ({ page }) => {
     await page.goto(`${server.address}embed/v1/en/our-shop/`);
     await page.getByRole('button', { name: /^Start/ }).click();
-    await expect(page.locator('.step[data-now] [data-run]')).toHaveCount(2);
+    await expect(page.locator('.lesson-text_step[data-now] [data-run]')).toHaveCount(2);
     await expect(page.locator('[data-step="scale"] [data-visit="http://localhost:8080"]')).toHaveText('the shop');
   });
 });

@@ -93,7 +93,7 @@ test('the top bar leads to the tools and the reference, whose code can be copied
   await nav.getByRole('link', { name: groups.teach }).click();
   await page.getByRole('link', { name: links.embed.name }).click();
 
-  await page.locator('.copyable').first().getByRole('button', { name: en.copy }).click();
+  await page.locator('.page_copyable').first().getByRole('button', { name: en.copy }).click();
   await expect(page.getByRole('button', { name: en.copied })).toBeVisible();
   expect(await page.evaluate(() => navigator.clipboard.readText())).toContain(`src="${baseURL}/embed/v1/embed.js"`);
 

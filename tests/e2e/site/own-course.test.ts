@@ -64,8 +64,8 @@ test(
     await expect(dockOf(page).getByRole('button', { name: 'Hint' })).toBeVisible();
     await dockOf(page).getByText('Details').click();
     await expect(dockOf(page)).toContainText('web läuft mit 2 Tasks');
-    await page.locator('.step[data-now] [data-run]', { hasText: 'Ausführen' }).first().click();
-    await expect(page.locator('.step[data-now] .afterwards')).toBeVisible();
+    await page.locator('.lesson-text_step[data-now] [data-run]', { hasText: 'Ausführen' }).first().click();
+    await expect(page.locator('.lesson-text_step[data-now] .lesson-text_afterwards')).toBeVisible();
   },
 );
 
@@ -88,7 +88,7 @@ test(
 test('a later step is drawn before its lab has started', { tag: '@full' }, async ({ page }) => {
   const release = await hold(page, /\/emulator-[^/]*\.js$/);
   await page.goto(`${server.address}de/first-service/#scale`);
-  await expect(page.locator('.diagram[data-diagram]')).toContainText('web.1');
+  await expect(page.locator('.diagram_diagram[data-diagram]')).toContainText('web.1');
   await release();
 });
 

@@ -111,7 +111,7 @@ test('the language switch opens the same page at the same step', async ({ page }
 test('the terminal does not take the focus; Enter enters it, Esc and Tab leave it', async ({ page }) => {
   await page.goto('/en/service-modes/');
   await settled(page);
-  const frame = page.locator('.screen[data-host="swarm-manager"]');
+  const frame = page.locator('.terminal_screen[data-host="swarm-manager"]');
   expect(await page.evaluate(() => document.activeElement?.tagName)).toBe('BODY');
   await frame.focus();
   await page.keyboard.press('Enter');
@@ -120,7 +120,7 @@ test('the terminal does not take the focus; Enter enters it, Esc and Tab leave i
   await expect.poll(() => new HostTerminal(page, 'swarm-manager').rows()).toContain('typed');
   await page.keyboard.press('Escape');
   await page.keyboard.press('Tab');
-  await expect.poll(() => page.evaluate(() => document.activeElement?.closest('.screen') === null)).toBe(true);
+  await expect.poll(() => page.evaluate(() => document.activeElement?.closest('.terminal_screen') === null)).toBe(true);
 });
 
 test(
@@ -129,8 +129,8 @@ test(
   async ({ page }) => {
     await page.setViewportSize(screens.phone);
     await page.goto('/ko/');
-    await page.locator('footer.site').getByRole('link', { name: ko.emulated }).click();
-    const commands = page.locator('.family tbody th code:visible');
+    await page.locator('footer.footer_site').getByRole('link', { name: ko.emulated }).click();
+    const commands = page.locator('.emulated_family tbody th code:visible');
     await expect(commands).toHaveCount(0);
     await page.getByRole('navigation', { name: ko.contents }).getByText('docker node').click();
     await expect(commands.first()).toHaveText('docker node demote');
@@ -152,7 +152,7 @@ test('the front page marks lessons that are begun, and resumes them', async ({ p
   await page.goto('/en/');
   const resume = page.getByRole('link', { name: 'Resume lesson 1, step 2' });
   await expect(resume).toHaveAttribute('href', /\/en\/first-swarm\/$/);
-  await expect(page.locator('.part .begun')).toContainText('Resume 1/8');
+  await expect(page.locator('.front-page_part .front-page_begun')).toContainText('Resume 1/8');
 });
 
 test('no script imports the entry file of the worker: WebKit would run it twice', () => {
@@ -261,5 +261,5 @@ test('code in the words of a page is shown as code, never as backticks', () => {
 test('the field for commands on a phone shows two dashes as two, without a ligature', async ({ page }) => {
   await page.setViewportSize(screens.phone);
   await page.goto('/en/first-swarm/');
-  await expect(page.locator('.phone-input input').first()).toHaveCSS('font-variant-ligatures', 'no-contextual');
+  await expect(page.locator('.typing_phone-input input').first()).toHaveCSS('font-variant-ligatures', 'no-contextual');
 });

@@ -17,7 +17,7 @@ async function expectTheLab(page: Page): Promise<void> {
   const manager = new HostTerminal(page, 'swarm-manager');
   await expect.poll(() => manager.text()).toContain('left 42');
   await manager.enter();
-  await expect(page.locator('.step[data-now]')).toHaveAttribute('data-step', 'crash-loop');
+  await expect(page.locator('.lesson-text_step[data-now]')).toHaveAttribute('data-step', 'crash-loop');
 }
 
 test('a lab comes back after a link and Back, another language, a closed tab, and in another browser', async ({
@@ -65,17 +65,17 @@ test(
     const manager = new HostTerminal(page, 'swarm-manager');
     await manager.enter();
     await manager.run('docker service create -d --name left-here nginx; seq 101 160');
-    const taskHost = page.locator('.map .host', { hasText: 'left-here' });
+    const taskHost = page.locator('.machines_map .host_host', { hasText: 'left-here' });
     await expect(taskHost).toBeVisible(labTime);
 
     // The replay waits for the emulator's code.
     const release = await hold(page, /\/emulator-[^/]*\.js$/);
     await page.reload();
-    const rows = page.locator('.last-rows');
+    const rows = page.locator('.terminal_last-rows');
     await expect(rows).toContainText(/101\s+102[\s\d]+160\s+root@swarm-manager:~# $/);
     expect(await rows.evaluate(({ scrollTop }) => scrollTop)).toBeGreaterThan(0);
     await expect(taskHost).toBeVisible();
-    await expect(page.locator('.preparing')).toHaveText(`${en.replaying} 0 %`);
+    await expect(page.locator('.terminal_preparing')).toHaveText(`${en.replaying} 0 %`);
     expect(await manager.lastRow()).toBe('');
 
     await page.getByRole('button', { name: fill(en.powerOff, { host: 'swarm-worker2' }) }).click();
@@ -120,7 +120,7 @@ test('a terminal can be clicked during a replay, and draws only its end', { tag:
   await page.getByRole('button', { name: fill(en.undoWhat, { what: 'echo undone' }) }).press('Enter');
   await manager.screen.click();
   await manager.type('echo typed $((1 + 1))\n');
-  await expect(page.locator('.preparing .keys')).toHaveText('echo typed $((1 + 1))');
+  await expect(page.locator('.terminal_preparing .terminal_keys')).toHaveText('echo typed $((1 + 1))');
   await replay.evaluate(({ release }) => release());
   await expect.poll(() => manager.rows()).toContain('typed 2');
   // xterm empties its rows just before it draws them all again.

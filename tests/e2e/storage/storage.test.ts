@@ -12,8 +12,8 @@ import { expectStored } from '../stored-labs.ts';
 /** Drops a file on the editor. Its text is random, so that it is as large when it is compressed. */
 async function dropFile(page: Page, name: string, length: number): Promise<void> {
   await page.getByRole('tab', { name: en.editor, exact: true }).click();
-  await expect(page.locator('.editor .files p')).toHaveText('/root');
-  await page.locator('.editor').evaluate(
+  await expect(page.locator('.browser_editor .browser_files p')).toHaveText('/root');
+  await page.locator('.browser_editor').evaluate(
     (editor, file) => {
       const text = Array.from({ length: file.length / 10 }, () =>
         Math.random().toString(36).padEnd(12, '0').slice(2, 11),
@@ -24,7 +24,7 @@ async function dropFile(page: Page, name: string, length: number): Promise<void>
     },
     { name, length },
   );
-  await expect(page.locator('.editor .files').getByText(name)).toBeVisible();
+  await expect(page.locator('.browser_editor .browser_files').getByText(name)).toBeVisible();
   await page.getByRole('tab', { name: en.cluster, exact: true }).click();
 }
 

@@ -15,7 +15,7 @@ test('the proof that Export has started can be cancelled', async ({ page }) => {
   // The proof's worker never starts, so only Cancel can end it.
   await page.evaluate(() => (Worker.prototype.postMessage = () => undefined));
   await page.getByRole('button', { name: words.export, exact: true }).click();
-  const cancel = page.locator('.findings').getByRole('button', { name: common.cancel });
+  const cancel = page.locator('.workshop_findings').getByRole('button', { name: common.cancel });
   await cancel.click();
   await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))));
   await expect(cancel).toHaveCount(0);
@@ -37,20 +37,20 @@ test('an exercise is written, checked, tried and taken away', async ({ page }) =
   await page.getByRole('tab', { name: words.form }).click();
   await running.fill('7');
   await expect(page.getByText(words.noMistakes)).toBeVisible();
-  expect(await violations(page, { within: '.source' })).toEqual([]);
+  expect(await violations(page, { within: '.workshop_source' })).toEqual([]);
 
   // The solution makes six tasks, not seven.
   const exportButton = page.getByRole('button', { name: words.export, exact: true });
   await exportButton.click();
-  await expect(page.locator('.findings')).toContainText('Step 1, condition 1: not met');
+  await expect(page.locator('.workshop_findings')).toContainText('Step 1, condition 1: not met');
   await expect(page.getByRole('region', { name: w.take }).getByRole('button')).toHaveText([w.saveJson]);
   await exportButton.click();
   await page.getByRole('textbox', { name: w.solution }).fill('docker service scale shop=7');
   await page.getByRole('button', { name: words.prove }).click();
   await expect(page.getByText(words.proved)).toBeVisible();
 
-  const preview = page.frameLocator('.stage iframe:not(.loading)');
-  await expect(preview.locator('.dock').getByText('shop is running 7 tasks')).toBeVisible();
+  const preview = page.frameLocator('.workshop_stage iframe:not(.workshop_loading)');
+  await expect(preview.locator('.dock_dock').getByText('shop is running 7 tasks')).toBeVisible();
 
   // The draft stays.
   await page.reload();
@@ -67,7 +67,7 @@ test('an exercise is written, checked, tried and taken away', async ({ page }) =
 
 test('a lesson is edited beside its preview, checked and exported', { tag: '@full' }, async ({ page }) => {
   await page.goto('/en/workshop/');
-  const preview = page.frameLocator('.stage iframe:not(.loading)');
+  const preview = page.frameLocator('.workshop_stage iframe:not(.workshop_loading)');
   const terminal = preview.locator('.xterm-rows');
   const edit = async (name: string, before: string, after: string): Promise<void> => {
     await page.getByRole('tab', { name }).click();
@@ -75,27 +75,27 @@ test('a lesson is edited beside its preview, checked and exported', { tag: '@ful
     await page.keyboard.insertText((exampleIn('en').files.get(name) as string).replace(before, after));
   };
   await preview.getByRole('button', { name: 'Run', exact: true }).click();
-  await expect(preview.locator('.dock.met')).toBeVisible();
+  await expect(preview.locator('.dock_dock.dock_met')).toBeVisible();
   await preview.getByLabel('Next step').click();
 
   // New words leave the lab as it is.
   await edit('en.mdx', 'Run three replicas', 'Start three copies');
-  await expect(preview.locator('.dock').getByText('Start three copies')).toBeVisible();
+  await expect(preview.locator('.dock_dock').getByText('Start three copies')).toBeVisible();
   await expect(terminal).toContainText('Creating service shop_web');
   await preview.getByText('One on each node').click();
-  await expect(preview.locator('.out:not(.listing)')).toContainText('shop_web.3');
+  await expect(preview.locator('.prose_out:not(.prose_listing)')).toContainText('shop_web.3');
 
   await edit('lab.yaml', 'running: 3', 'runing: 4');
   await page.getByRole('tab', { name: 'en.mdx' }).click();
   await page.getByRole('button', { name: /^lab\.yaml:7 / }).click();
   await expect(page.getByRole('textbox', { name: 'lab.yaml' })).toBeFocused();
-  await expect(page.locator('.text:not([hidden]) .cm-activeLine')).toContainText('runing');
+  await expect(page.locator('.workshop_text:not([hidden]) .cm-activeLine')).toContainText('runing');
   expect(await violations(page)).toEqual([]);
 
   // A new check gets a new lab, at the same step.
   await edit('lab.yaml', 'running: 3', 'running: 4');
-  await preview.locator('.dock', { hasText: /\b4\b/ }).locator('.link').click();
-  await expect(preview.locator('.dock-checks .checks')).toContainText('shop_web is running 4 tasks');
+  await preview.locator('.dock_dock', { hasText: /\b4\b/ }).locator('.dock_link').click();
+  await expect(preview.locator('.dock_dock-checks .goal_checks')).toContainText('shop_web is running 4 tasks');
   await page.getByRole('button', { name: words.prove }).click();
   await expect(page.getByRole('button', { name: /^lab\.yaml:6 .*not met by the solution/ })).toBeVisible();
 
@@ -121,7 +121,7 @@ test('two tabs write one exercise, and starting again keeps it', { tag: '@full' 
   await page.getByRole('button', { name: words.startNew.lesson }).click();
   await expect(other.getByRole('tab', { name: 'lab.yaml' })).toBeVisible();
   await page.getByText('Earlier drafts (1)').click();
-  expect(await violations(page, { within: '.earlier-drafts' })).toEqual([]);
+  expect(await violations(page, { within: '.workshop_earlier-drafts' })).toEqual([]);
   await page.getByRole('button', { name: `${w.earlier.open}: Mine` }).click();
   await expect(titles(page)).toHaveCount(3);
 });

@@ -10,6 +10,7 @@ import { expect, it } from 'vitest';
 const rules = globSync('src/**/*.css').flatMap((file) => {
   const css = readFileSync(file, 'utf8')
     .replaceAll(/\/\*.*?\*\//gs, '')
+    .replaceAll(/:global\(([^)]*)\)/g, '$1')
     .replaceAll(/^@media print \{.*?^\}/gms, '');
   return [...css.matchAll(/([^{};]*:has\([^{};]*)\{[^{}]*(\{)?/g)].map(([, text, nested]) => ({
     file,

@@ -7,6 +7,7 @@ import { ListingText } from '../../../ui/lesson/text/ListingText.tsx';
 import type { TextScope } from '../../../ui/lesson/text/scope.ts';
 import { withSubstitutes } from '../model/images.ts';
 import { KitQuestion } from './KitQuestion.tsx';
+import * as css from './kit.module.css';
 
 /**
  * How a lesson's text differs beside the kit: commands are there to be copied, outputs have the kit's images, and nothing
@@ -30,7 +31,7 @@ export const kitScope = (lessonPage: URL): Pick<TextScope, 'link' | 'override'> 
     const isCommand = node.type === 'command';
     const caption = isCommand ? placeName(node.host ?? host!)[locale] : node.file;
     return (
-      <figure class="kit-block" data-copyable="">
+      <figure class={css.kitBlock} data-copyable="">
         {caption !== undefined && <figcaption class="mono">{caption}</figcaption>}
         {isCommand ? (
           h('pre', {}, h('code', {}, <CommandWords line={shownLine(node.line)} />))

@@ -9,6 +9,8 @@ import type { EndedIncident } from '../ui/state/incident.ts';
 import type { Locale } from '../../../ui/words/index.ts';
 import { embedWords } from '../../../ui/words/sections/embed.ts';
 import { lessonTitlesId } from '../../../ui/embedded/frame-page.ts';
+import * as frameCss from '../../../ui/embedded/frame.module.css';
+import * as css from './framed-incident.module.css';
 
 interface Props {
   locale: Locale;
@@ -34,8 +36,8 @@ export function FramedDebrief({ locale, ended, onCallPage = location.href, onClo
   );
   const link = new URL(`#incident=${formatIncidentId(ended.incident.id)}`, onCallPage).href;
   return (
-    <dialog ref={dialog} class="framed-review" aria-label={w.review} onClose={onClose}>
-      <div class="frame-top">
+    <dialog ref={dialog} class={css.framedReview} aria-label={w.review} onClose={onClose}>
+      <div class={frameCss.frameTop}>
         <button type="button" class="btn quiet s" onClick={() => dialog.current!.close()}>
           <Icon name="back" size={14} />
           {w.backToLab}

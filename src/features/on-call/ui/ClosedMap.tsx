@@ -5,6 +5,7 @@ import { useLab } from '../../../ui/lab/context.tsx';
 import type { LabPage } from '../../../ui/lab/lab-page.ts';
 import { incidentWords } from '../words/index.ts';
 import type { IncidentAttempt } from './state/incident.ts';
+import * as css from './incident.module.css';
 
 /** Keeps the map closed on a hard incident, and on any without hints, until it ends or the learner opens the map. */
 export function useClosedMap({ layout, locale }: LabPage, attempt: IncidentAttempt, hasHints: boolean): void {
@@ -24,7 +25,7 @@ function ClosedMap({ attempt, hasHints }: { attempt: IncidentAttempt; hasHints: 
     (document.getElementById('map') ?? document.getElementById('text'))?.focus();
   };
   return (
-    <div class="closed-map">
+    <div class={css.closedMap}>
       <p>{hasHints ? w.closed : w.closedInShift}</p>
       {hasHints && (
         <button type="button" class="btn s" disabled={attempt.status === 'opening'} onClick={open}>

@@ -2,6 +2,8 @@ import { useId, useRef } from 'preact/hooks';
 import type { ComponentChildren, JSX } from 'preact';
 import type { Locale } from '../../../ui/words/index.ts';
 import { incidentWords } from '../words/index.ts';
+import * as dialogCss from '../../../ui/controls/dialog.module.css';
+import * as css from './incident.module.css';
 
 interface Props {
   locale: Locale;
@@ -30,7 +32,12 @@ export function ConfirmButton(props: Props): JSX.Element {
       >
         {children}
       </button>
-      <dialog ref={dialog} class="workbench-dialog confirmation" aria-label={question} aria-describedby={id}>
+      <dialog
+        ref={dialog}
+        class={`${dialogCss.workbenchDialog} ${css.confirmation}`}
+        aria-label={question}
+        aria-describedby={id}
+      >
         <h2>{question}</h2>
         <p id={id}>{consequence}</p>
         <p class="row">

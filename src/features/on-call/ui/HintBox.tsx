@@ -8,6 +8,9 @@ import { Icon } from '../../../ui/controls/icons.tsx';
 import { useLab } from '../../../ui/lab/context.tsx';
 import { CommandBlock } from '../../../ui/lesson/text/CommandBlock.tsx';
 import { richText } from '../../../ui/controls/RichText.tsx';
+import * as boxCss from '../../../ui/controls/box.module.css';
+import * as css from './incident.module.css';
+import * as workCss from '../../../ui/lab/work.module.css';
 
 /** The hints that are open, and buttons that say what the next ones give away. */
 export function HintBox({ attempt }: { attempt: IncidentAttempt }): JSX.Element | null {
@@ -22,7 +25,7 @@ export function HintBox({ attempt }: { attempt: IncidentAttempt }): JSX.Element 
   const latest = record.hints.at(-1);
   useEffect(() => {
     // The button may be gone, and a screen reader has to read the hint. A learner who is typing again isn't interrupted.
-    if (latest && isAwaited.current && !document.activeElement?.closest('.lab'))
+    if (latest && isAwaited.current && !document.activeElement?.closest(`.${workCss.lab}`))
       box.current?.querySelector<HTMLElement>(`[data-hint="${latest.fault}.${latest.level}"]`)?.focus();
     isAwaited.current = false;
   }, [latest]);
@@ -52,7 +55,7 @@ export function HintBox({ attempt }: { attempt: IncidentAttempt }): JSX.Element 
       open();
     };
     return (
-      <p class="row offer">
+      <p class={`row ${css.offer}`}>
         <button type="button" class="btn s" aria-disabled={isOff} aria-describedby={`${id}-${key}`} onClick={onClick}>
           {label}
         </button>
@@ -62,18 +65,18 @@ export function HintBox({ attempt }: { attempt: IncidentAttempt }): JSX.Element 
   };
   const [label, note] = groups.length === 0 ? [fill(w.show, { n: 1 }), w.reveals.where] : [w.another, w.anotherWhen];
   return (
-    <section class="box incident-hints" ref={box}>
+    <section class={`${boxCss.box} ${css.incidentHints}`} ref={box}>
       <header>
         <Icon name="bulb" />
         <h2 class="grow">{w.title}</h2>
-        <span class="aside">
+        <span class={boxCss.aside}>
           {fill(w.opened, { n: record.hints.length, all: Math.max(1, groups.length) * hintKinds.length })}
         </span>
       </header>
       {groups.map((group, i) => {
         const next = hintKinds[group.level];
         return (
-          <div class="in" key={group.index}>
+          <div class={boxCss.inside} key={group.index}>
             {groups.length > 1 && <h3>{fill(w.problem, { n: i + 1 })}</h3>}
             <OpenHints group={group} />
             {next &&
@@ -83,14 +86,14 @@ export function HintBox({ attempt }: { attempt: IncidentAttempt }): JSX.Element 
         );
       })}
       {hints.remaining.length > 0 && !ended && (
-        <div class="in">
+        <div class={boxCss.inside}>
           {offer('another', label, hints.isChecking.value ? w.checking : note, () => hints.openAnother())}
         </div>
       )}
       {!isWhyOpen && groups.some(({ level }) => level === hintKinds.length) && (
-        <div class="in">{offer('why', w.askWhy, w.askWhyReveals, askWhy)}</div>
+        <div class={boxCss.inside}>{offer('why', w.askWhy, w.askWhyReveals, askWhy)}</div>
       )}
-      {isWhyOpen && !ended && <p class="in">{t.why.unlocked}</p>}
+      {isWhyOpen && !ended && <p class={boxCss.inside}>{t.why.unlocked}</p>}
     </section>
   );
 }

@@ -8,6 +8,8 @@ import { useLab } from '../../../ui/lab/context.tsx';
 import { richText } from '../../../ui/controls/RichText.tsx';
 import { ConfirmButton } from './ConfirmButton.tsx';
 import { useResolvedText } from './use-resolved-text.ts';
+import * as goalCss from '../../../ui/lesson/goal/goal.module.css';
+import * as css from './incident.module.css';
 
 interface Props {
   attempt: IncidentAttempt;
@@ -19,7 +21,8 @@ interface Props {
 }
 
 /** In a low window, the hints are out of sight below the graph. */
-const goToHints = (): void => document.querySelector<HTMLElement>('.incident-hints :is([data-hint], button)')?.focus();
+const goToHints = (): void =>
+  document.querySelector<HTMLElement>(`.${css.incidentHints} :is([data-hint], button)`)?.focus();
 
 /** Pinned below the panel: the conditions for resolving the incident, and the ways to leave it. */
 export function IncidentGoal({ attempt, canStartOver, hasHints, labels, onGiveUp, onContinue }: Props): JSX.Element {
@@ -30,7 +33,7 @@ export function IncidentGoal({ attempt, canStartOver, hasHints, labels, onGiveUp
   const count = { n: verdicts.filter(({ met }) => met).length, all: incident.conditions.length };
   const title = useResolvedText(ended, locale) ?? (ended ? fill(w.gaveUp, { time: clockTime(ended.took) }) : w.title);
   return (
-    <section class={`incident-goal ${status === 'resolved' ? 'resolved' : ''}`} aria-label={w.title}>
+    <section class={`${css.incidentGoal} ${status === 'resolved' ? css.resolved : ''}`} aria-label={w.title}>
       <header class="row">
         <Icon name={status === 'resolved' ? 'check' : 'flag'} />
         <h2>{title}</h2>
@@ -44,11 +47,11 @@ export function IncidentGoal({ attempt, canStartOver, hasHints, labels, onGiveUp
         )}
       </header>
       {!ended && (
-        <ul class="checks">
+        <ul class={goalCss.checks}>
           {incident.conditions.map((condition, i) => {
             const { met = false, message } = verdicts[i] ?? {};
             return (
-              <li key={i} class={met ? 'ok' : 'no'}>
+              <li key={i} class={met ? goalCss.ok : goalCss.no}>
                 <Icon name={met ? 'check' : 'circle'} size={14} />
                 <span>
                   <span class="vh">{met ? w.met : w.notMet} </span>
@@ -60,7 +63,7 @@ export function IncidentGoal({ attempt, canStartOver, hasHints, labels, onGiveUp
           })}
         </ul>
       )}
-      <div class="row ways-out">
+      <div class={`row ${css.waysOut}`}>
         {canStartOver && (
           <ConfirmButton
             locale={locale}

@@ -7,6 +7,8 @@ import { PhoneBar } from '../../../ui/lab/PhoneBar.tsx';
 import { Tip } from '../../../ui/lab/terminal/notices/Tip.tsx';
 import { LabPanes, TextSplitter } from '../../../ui/lab/LabPanes.tsx';
 import { WhySlot } from '../../../ui/lab/why/WhySlot.tsx';
+import * as css from './incident.module.css';
+import * as workCss from '../../../ui/lab/work.module.css';
 
 interface Props {
   page: LabPage;
@@ -23,9 +25,9 @@ export function IncidentLayout({ page, summary, timeBar, children }: Props): JSX
   const isMapClosed = layout.mapCover.value && layout.upperView.value === 'map';
   return (
     <LabContext.Provider value={page}>
-      <div class="work incident">
+      <div class={`${workCss.work} ${css.incident}`}>
         <main>{children}</main>
-        <section class={isMapClosed ? 'lab without-map' : 'lab'} aria-label={t.lab}>
+        <section class={isMapClosed ? `${workCss.lab} ${css.withoutMap}` : workCss.lab} aria-label={t.lab}>
           <TextSplitter t={t} />
           {layout.phoneView.value !== 'text' && summary}
           <LabPanes t={t} notices={<Tip t={t} />}>

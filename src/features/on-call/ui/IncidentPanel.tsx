@@ -11,6 +11,10 @@ import { Progress } from '../../../ui/controls/Progress.tsx';
 import { richText } from '../../../ui/controls/RichText.tsx';
 import { TrafficGraph } from './TrafficGraph.tsx';
 import { WhyButton } from '../../../ui/lab/why/WhyButton.tsx';
+import * as boxCss from '../../../ui/controls/box.module.css';
+import * as goalCss from '../../../ui/lesson/goal/goal.module.css';
+import * as css from './incident.module.css';
+import * as workCss from '../../../ui/lab/work.module.css';
 
 interface Props {
   attempt: IncidentAttempt;
@@ -36,26 +40,26 @@ export function IncidentPanel({ attempt, eyebrow, time, hasHints, children }: Pr
       </h1>
       {/* It can scroll without containing anything that takes the focus. */}
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex */}
-      <div class="body" id="text" role="region" aria-label={w.tab} tabIndex={0}>
-        <div class="incident-head">
+      <div class={workCss.body} id="text" role="region" aria-label={w.tab} tabIndex={0}>
+        <div class={css.incidentHead}>
           <div class="grow">
             <p class="faint">{eyebrow ?? `${fill(w.number, { n: seed })} · ${w.difficulties[difficulty]}`}</p>
-            <p class="incident-title" aria-hidden="true">
+            <p class={css.incidentTitle} aria-hidden="true">
               {incident.title[locale]}
             </p>
           </div>
-          <p class="incident-clock" role="timer">
+          <p class={css.incidentClock} role="timer">
             <small>{w.elapsed}</small> <Clock time={time} />
           </p>
         </div>
         <Report incident={incident} />
         <Traffic attempt={attempt} legend={hasHints ? ['looked', 'changed', 'hint'] : ['looked', 'changed']} />
-        <details class="box folding briefing">
+        <details class={`${boxCss.box} ${goalCss.folding} ${css.briefing}`}>
           <summary>
             <span class="grow">{w.briefing}</span>
             <Icon name="down" size={14} />
           </summary>
-          <div class="in">{paragraphs(incident.briefing[locale])}</div>
+          <div class={boxCss.inside}>{paragraphs(incident.briefing[locale])}</div>
         </details>
         <p class="mute">{w.hardware}</p>
         {children}
@@ -75,8 +79,8 @@ function Report({ incident: { report } }: { incident: Incident }): JSX.Element {
   const author = report.author[locale];
   const initials = author.split(' ').map(([first]) => first);
   return (
-    <section class="box incident-report" aria-label={incidentWords[locale].report}>
-      <span class="avatar" aria-hidden="true">
+    <section class={`${boxCss.box} ${css.incidentReport}`} aria-label={incidentWords[locale].report}>
+      <span class={css.avatar} aria-hidden="true">
         {initials.slice(0, 2)}
       </span>
       <p class="row">
@@ -90,8 +94,8 @@ function Report({ incident: { report } }: { incident: Incident }): JSX.Element {
 /** The share of requests that failed in the last 30 seconds. */
 export function RecentFailures({ attempt }: { attempt: IncidentAttempt }): JSX.Element {
   const share = recentShare(attempt.traffic?.periods ?? []);
-  if (share === undefined) return <b class="failure-rate">–</b>;
-  return <b class={`failure-rate ${share > 0 ? 'failing' : 'healthy'}`}>{percent(share)}%</b>;
+  if (share === undefined) return <b class={css.failureRate}>–</b>;
+  return <b class={`${css.failureRate} ${share > 0 ? css.failing : css.healthy}`}>{percent(share)}%</b>;
 }
 
 /** There are no requests to count until the lab is set up. It's redrawn for each of the set-up's commands. */
@@ -102,7 +106,7 @@ function TrafficHeader({ attempt }: { attempt: IncidentAttempt }): JSX.Element {
   return share === undefined ? (
     <header>
       <h2 class="grow">{w.title}</h2>
-      <RecentFailures attempt={attempt} /> <span class="aside">{w.recently}</span>
+      <RecentFailures attempt={attempt} /> <span class={boxCss.aside}>{w.recently}</span>
     </header>
   ) : (
     <header>
@@ -117,7 +121,7 @@ function Traffic({ attempt, legend }: { attempt: IncidentAttempt; legend: readon
   const w = incidentWords[locale].traffic;
   const { traffic, record } = attempt;
   return (
-    <section class="box">
+    <section class={boxCss.box}>
       <TrafficHeader attempt={attempt} />
       <TrafficGraph
         {...{ locale, legend }}
@@ -127,7 +131,7 @@ function Traffic({ attempt, legend }: { attempt: IncidentAttempt; legend: readon
         isLive
       />
       {why.isOffered.value && traffic?.lastFailure && (
-        <div class="in">
+        <div class={boxCss.inside}>
           <p>
             {w.lastFailure} <WhyButton question={{ about: 'traffic' }} />
           </p>

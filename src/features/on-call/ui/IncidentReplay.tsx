@@ -12,6 +12,7 @@ import { IncidentLayout } from './IncidentLayout.tsx';
 import { IncidentPanel } from './IncidentPanel.tsx';
 import { PhoneSummary } from './PhoneSummary.tsx';
 import { useIncidentLab } from './use-incident-lab.ts';
+import * as css from './incident.module.css';
 
 interface Props {
   locale: Locale;
@@ -42,7 +43,7 @@ export function IncidentReplay({ locale, ended: { incident, lab, took }, at, onB
   return (
     <IncidentLayout {...{ page, summary }} timeBar={<TimeBar t={page.t} />}>
       <IncidentPanel {...{ attempt, time, eyebrow }} hasHints />
-      <section class="incident-goal" aria-label={w.replay.title}>
+      <section class={css.incidentGoal} aria-label={w.replay.title}>
         <h2>{w.replay.title}</h2>
         <p>{w.replay.about}</p>
         <p>{back}</p>

@@ -5,6 +5,7 @@ import { Icon } from '../../../ui/controls/icons.tsx';
 import { useLab } from '../../../ui/lab/context.tsx';
 import { LabMenu } from '../../../ui/lab/LabMenu.tsx';
 import { EarlierLabsSlot } from '../../../ui/lab/time/TimeMenu.tsx';
+import * as timeCss from '../../../ui/lab/time/time.module.css';
 
 interface Props {
   attempt: IncidentAttempt;
@@ -25,7 +26,7 @@ export function IncidentTimeBar({ attempt, hasEarlierLabs }: Props): JSX.Element
       ? [t.resume, w.paused]
       : [t.pause, ended ? w.ended : w.running];
   return (
-    <div class="time" role="group" aria-label={t.time}>
+    <div class={timeCss.time} role="group" aria-label={t.time}>
       <button
         type="button"
         class="btn"

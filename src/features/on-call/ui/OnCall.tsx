@@ -15,6 +15,7 @@ import { richText } from '../../../ui/controls/RichText.tsx';
 import { OnCallPage, useFocusOnChange } from './OnCallPage.tsx';
 import { ShiftOffer } from './shift/ShiftOffer.tsx';
 import { Start } from './Start.tsx';
+import * as css from './on-call.module.css';
 
 const IncidentScreen = lazy(() => import('./IncidentScreen.tsx'));
 const ShiftScreen = lazy(() => import('./shift/ShiftScreen.tsx'));
@@ -44,7 +45,7 @@ export default function OnCall({ locale, keywords, siteRoot, lessons, lessonTitl
   if (browser) return <Screen {...{ ...browser, locale, siteRoot, lessons, lessonTitles }} />;
   return (
     <OnCallPage keywords={keywords}>
-      <div class="on-call-notice">
+      <div class={css.onCallNotice}>
         <h1 id="_top">{w.title}</h1>
         <p>{w.intro}</p>
         <noscript>{w.noScript}</noscript>
@@ -76,7 +77,7 @@ function BadLink({ locale, link: { problem, text } }: { locale: Locale; link: Ba
   const w = incidentWords[locale].badLink;
   return (
     <OnCallPage>
-      <div class="on-call-notice">
+      <div class={css.onCallNotice}>
         <h1 id="_top">{w.title}</h1>
         <p>{richText(fill(w[problem], { id: text }))}</p>
         <a class="btn primary" href={location.pathname}>
@@ -91,7 +92,7 @@ function BadShiftLink({ locale, problem }: { locale: Locale; problem: IncidentId
   const w = shiftWords[locale];
   return (
     <OnCallPage>
-      <div class="on-call-notice">
+      <div class={css.onCallNotice}>
         <h1 id="_top">{w.badLink}</h1>
         <p>{w[problem]}</p>
         <a class="btn primary" href={location.pathname}>

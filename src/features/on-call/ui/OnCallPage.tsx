@@ -1,12 +1,13 @@
 import { useLayoutEffect } from 'preact/hooks';
 import type { ComponentChildren, JSX } from 'preact';
 import { useSkipLinksWithoutLab } from '../../../ui/lab/accessibility/skip-links.ts';
+import * as css from './on-call.module.css';
 
 /** The frame of a screen without a lab. Its content has the heading. */
 export function OnCallPage(props: { keywords?: string | undefined; children: ComponentChildren }): JSX.Element {
   useSkipLinksWithoutLab();
   return (
-    <main class="on-call-page" id="text" tabIndex={-1} data-keywords={props.keywords}>
+    <main class={css.onCallPage} id="text" tabIndex={-1} data-keywords={props.keywords}>
       {props.children}
     </main>
   );

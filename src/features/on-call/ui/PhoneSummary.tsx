@@ -7,6 +7,9 @@ import { richText } from '../../../ui/controls/RichText.tsx';
 import { trialMessage } from './state/trial-message.ts';
 import { Clock, RecentFailures } from './IncidentPanel.tsx';
 import { useResolvedText } from './use-resolved-text.ts';
+import * as badgeCss from '../../../ui/controls/badge.module.css';
+import * as css from './incident.module.css';
+import * as phoneStepCss from '../../../ui/lesson/steps/phone-step.module.css';
 
 interface Props {
   attempt: IncidentAttempt;
@@ -22,13 +25,19 @@ export function PhoneSummary({ attempt, time, children }: Props): JSX.Element {
   const resolved = useResolvedText(ended, locale);
   const trial = trialMessage(attempt, lesson);
   return (
-    <div class="sticky-step">
+    <div class={phoneStepCss.stickyStep}>
       <div class="row">
-        <button type="button" class="what" onClick={() => layout.showView('text')}>
+        <button type="button" class={phoneStepCss.what} onClick={() => layout.showView('text')}>
           <span class="grow">
             <b class="clip">{attempt.incident.title[locale]}</b>
             {resolved ? (
-              <span class={ended?.sideEffects.count ? 'badge warn' : 'badge ok'}>{resolved}</span>
+              <span
+                class={
+                  ended?.sideEffects.count ? `${badgeCss.badge} ${badgeCss.warn}` : `${badgeCss.badge} ${badgeCss.ok}`
+                }
+              >
+                {resolved}
+              </span>
             ) : (
               <small>
                 <Clock time={time} /> · {incidentWords[locale].traffic.title} <RecentFailures attempt={attempt} />
@@ -38,7 +47,7 @@ export function PhoneSummary({ attempt, time, children }: Props): JSX.Element {
         </button>
         {children}
       </div>
-      {trial && <p class="trial-message">{richText(trial[locale])}</p>}
+      {trial && <p class={css.trialMessage}>{richText(trial[locale])}</p>}
     </div>
   );
 }

@@ -11,6 +11,7 @@ import { StartNew } from './StartNew.tsx';
 import { RecentResults, Unfinished } from './StartPlayed.tsx';
 import { StartSafariNote } from './StartSafariNote.tsx';
 import { StartToday } from './StartToday.tsx';
+import * as css from './on-call-start.module.css';
 
 interface Props {
   locale: Locale;
@@ -28,7 +29,7 @@ export function Start({ locale, lessons, workHref, children }: Props): JSX.Eleme
   const { results = [], unfinished = [] } = played ?? {};
   const daily = formatIncidentId(dailyIncident(today));
   return (
-    <div class="on-call-start">
+    <div class={css.onCallStart}>
       <h1 id="_top">{incidentWords[locale].title}</h1>
       <p>{incidentWords[locale].intro}</p>
       <StartToday locale={locale} today={today} played={{ results, unfinished }} />
@@ -39,11 +40,11 @@ export function Start({ locale, lessons, workHref, children }: Props): JSX.Eleme
       <RecentResults locale={locale} results={results} />
       {played && <StartSafariNote locale={locale} />}
       {played ? (
-        <p class="note">
+        <p class={css.note}>
           {w.stored} <a href={workHref}>{w.toExport}</a>
         </p>
       ) : (
-        <p class="note">{w.blocked}</p>
+        <p class={css.note}>{w.blocked}</p>
       )}
     </div>
   );

@@ -5,6 +5,7 @@ import { typedIncident } from '../model/typed-id.ts';
 import { fill, type Locale } from '../../../ui/words/index.ts';
 import { incidentWords, onCallStartWords } from '../words/index.ts';
 import { incidentHref } from './StartPlayed.tsx';
+import * as formsCss from '../../../ui/controls/forms.module.css';
 
 /** Opens an incident that someone else has named. */
 export function StartByNumber({ locale }: { locale: Locale }): JSX.Element {
@@ -20,7 +21,7 @@ export function StartByNumber({ locale }: { locale: Locale }): JSX.Element {
     <section aria-labelledby="number-title">
       <h2 id="number-title">{w.byNumber}</h2>
       <form
-        class="fields"
+        class={formsCss.fields}
         onSubmit={(event) => {
           event.preventDefault();
           open(new FormData(event.currentTarget));

@@ -6,6 +6,7 @@ import { preference, savePreference } from '../../../ui/storage/preferences.ts';
 import type { Locale } from '../../../ui/words/index.ts';
 import { incidentWords, onCallStartWords } from '../words/index.ts';
 import { incidentHref } from './StartPlayed.tsx';
+import * as css from './on-call-start.module.css';
 
 /** Starts an incident that the learner hasn't played, by default one that their finished lessons explain. */
 export function StartNew({ locale, finished }: { locale: Locale; finished: ReadonlySet<string> }): JSX.Element {
@@ -34,9 +35,9 @@ export function StartNew({ locale, finished }: { locale: Locale; finished: Reado
         ))}
       </div>
       {finished.size === 0 ? (
-        <p class="note">{w.noLessons}</p>
+        <p class={css.note}>{w.noLessons}</p>
       ) : (
-        <label class="any-cause">
+        <label class={css.anyCause}>
           <input
             type="checkbox"
             checked={isAnyCause}

@@ -10,6 +10,8 @@ import { fill, type Locale } from '../../../ui/words/index.ts';
 import { incidentWords, onCallStartWords } from '../words/index.ts';
 import { Icon } from '../../../ui/controls/icons.tsx';
 import { richText } from '../../../ui/controls/RichText.tsx';
+import * as badgeCss from '../../../ui/controls/badge.module.css';
+import * as css from './on-call-start.module.css';
 
 /* The start screen's lists of incidents that the learner has opened before. */
 
@@ -27,7 +29,15 @@ const dateOf = (at: number, locale: Locale): string => new Date(at).toLocaleDate
 export function OutcomeBadge({ locale, result }: { locale: Locale; result: IncidentResult }): JSX.Element {
   const w = onCallStartWords[locale];
   return (
-    <span class={!result.resolved ? 'badge' : result.sideEffects ? 'badge warn' : 'badge ok'}>
+    <span
+      class={
+        !result.resolved
+          ? badgeCss.badge
+          : result.sideEffects
+            ? `${badgeCss.badge} ${badgeCss.warn}`
+            : `${badgeCss.badge} ${badgeCss.ok}`
+      }
+    >
       <Icon name={result.resolved ? 'check' : 'cross'} size={12} />
       {result.resolved
         ? withQuality(fill(w.resolvedIn, { time: clockTime(result.took) }), result.sideEffects, locale)
@@ -43,13 +53,13 @@ export function Unfinished(props: { locale: Locale; incidents: readonly Unfinish
   return (
     <section aria-labelledby="unfinished-title">
       <h2 id="unfinished-title">{w.unfinished}</h2>
-      <ol class="played">
+      <ol class={css.played}>
         {incidents.slice(0, shownUnfinished).map(({ id, at }) => (
           <li key={formatIncidentId(id)}>
             <a href={incidentHref(id)}>
               <b>{incidentName(id, locale)}</b>
               <small>{fill(w.began, { date: dateOf(at, locale) })}</small>
-              <span class="badge info">{w.resume}</span>
+              <span class={`${badgeCss.badge} ${badgeCss.info}`}>{w.resume}</span>
             </a>
           </li>
         ))}
@@ -77,8 +87,8 @@ export function RecentResults(props: { locale: Locale; results: readonly Inciden
   return (
     <section aria-labelledby="recent-title">
       <h2 id="recent-title">{w.recent}</h2>
-      {causes && <p class="note">{fill(w.causesMet, causes.causesMet(results.map(({ id }) => id)))}</p>}
-      <ol class="played">
+      {causes && <p class={css.note}>{fill(w.causesMet, causes.causesMet(results.map(({ id }) => id)))}</p>}
+      <ol class={css.played}>
         {results.slice(0, shownResults).map((result) => (
           <li key={`${formatIncidentId(result.id)} ${result.at}`}>
             <a href={incidentHref(result.id)}>
@@ -86,7 +96,7 @@ export function RecentResults(props: { locale: Locale; results: readonly Inciden
               <small>{details(result)}</small>
               <OutcomeBadge locale={locale} result={result} />
               {causes?.causeTitles(result.id).map((title) => (
-                <small class="cause" key={title.en}>
+                <small class={css.cause} key={title.en}>
                   {richText(title[locale])}
                 </small>
               ))}

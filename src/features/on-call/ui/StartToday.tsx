@@ -7,6 +7,7 @@ import { fill, type Locale } from '../../../ui/words/index.ts';
 import { onCallStartWords } from '../words/index.ts';
 import { Icon } from '../../../ui/controls/icons.tsx';
 import { incidentHref, incidentName, OutcomeBadge } from './StartPlayed.tsx';
+import * as css from './on-call-start.module.css';
 
 interface Props {
   locale: Locale;
@@ -26,12 +27,12 @@ export function StartToday({ locale, today, played: { results, unfinished } }: P
   const note = isLost ? w.notCounted : isAtRisk ? w.atRisk : days > 0 ? w.streakRule : w.noStreak;
   const date = new Date(today * dayLength).toLocaleDateString(locale, { dateStyle: 'full', timeZone: 'UTC' });
   return (
-    <section class="today" aria-labelledby="today-title">
+    <section class={css.today} aria-labelledby="today-title">
       <h2 id="today-title">{w.today}</h2>
       <p>
         {date} · <span class="nowrap">{incidentName(id, locale)}</span>
       </p>
-      <p class="note">{w.sameForAll}</p>
+      <p class={css.note}>{w.sameForAll}</p>
       <div class="row">
         <a class={result ? 'btn' : 'btn primary'} href={incidentHref(id)}>
           {unfinished.some(isToday) ? w.resume : result ? w.open : w.start}
@@ -39,9 +40,9 @@ export function StartToday({ locale, today, played: { results, unfinished } }: P
         </a>
         {result && <OutcomeBadge locale={locale} result={result} />}
       </div>
-      <p class="streak">
+      <p class={css.streak}>
         {days > 0 && !(isLost && isAtRisk) && <b>{fill(w.streak, { n: days })} </b>}
-        <span class="note">{note}</span>
+        <span class={css.note}>{note}</span>
       </p>
     </section>
   );

@@ -14,6 +14,7 @@ import type { Chart, Piece } from '../../../ui/charts/chart.ts';
 import { TimeChart } from '../../../ui/charts/TimeChart.tsx';
 import { fill, type Locale } from '../../../ui/words/index.ts';
 import { incidentWords } from '../words/index.ts';
+import * as css from './traffic-graph.module.css';
 
 interface Props {
   locale: Locale;
@@ -40,7 +41,7 @@ const glyphs: Readonly<Record<MarkerKind, JSX.Element>> = {
 
 export function MarkerGlyph({ kind, size = 12 }: { kind: MarkerKind; size?: number }): JSX.Element {
   return (
-    <svg class="marker-glyph" data-kind={kind} width={size} height={size} viewBox="0 0 16 16" aria-hidden="true">
+    <svg class={css.markerGlyph} data-kind={kind} width={size} height={size} viewBox="0 0 16 16" aria-hidden="true">
       {glyphs[kind]}
     </svg>
   );
@@ -75,7 +76,7 @@ export function TrafficGraph({ locale, periods, markers, origin, isLive = false,
     ...(legend.length > 0 && { legend: legend.map(named) }),
   };
   return (
-    <div class="traffic-graph" role="img" aria-label={summary(traffic, periods, origin, locale)}>
+    <div class={css.trafficGraph} role="img" aria-label={summary(traffic, periods, origin, locale)}>
       <TimeChart chart={chart} />
     </div>
   );

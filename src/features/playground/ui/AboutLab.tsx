@@ -12,6 +12,7 @@ import { useLab } from '../../../ui/lab/context.tsx';
 import { addressOf } from './address.ts';
 import { labTitle } from './lab-title.ts';
 import { replayIn, WatchReplay } from './WatchReplay.tsx';
+import * as css from './workbench.module.css';
 
 interface Props {
   current: PlaygroundLab;
@@ -55,7 +56,7 @@ export function AboutLab({ current, app, labs, onError }: Props): JSX.Element | 
   const about = isFromLink ? w.fromLink : app ? w.aboutApps[app] : point && 'about' in point ? point.about : undefined;
   if (about === undefined) return null;
   return (
-    <div class="panel-note">
+    <div class={css.panelNote}>
       <p>{about}</p>
       {(isFromLink || file !== undefined) && (
         <div class="row">

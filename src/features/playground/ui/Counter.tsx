@@ -2,6 +2,7 @@ import type { JSX } from 'preact';
 import { fill } from '../../../ui/words/index.ts';
 import type { PlaygroundWords } from '../words/index.ts';
 import { Icon } from '../../../ui/controls/icons.tsx';
+import * as css from './workbench.module.css';
 
 interface NumberProps {
   value: number;
@@ -46,7 +47,7 @@ export function Counter(props: NumberProps & { label: string; w: PlaygroundWords
     </button>
   );
   return (
-    <div class="counter">
+    <div class={css.counter}>
       <span class="grow">{label}</span>
       {button(-1, value > min)}
       <NumberInput {...{ label, value, min, max, onChange }} />

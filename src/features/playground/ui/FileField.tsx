@@ -1,6 +1,8 @@
 import type { JSX } from 'preact';
 import { EncodingError } from '../../../text/text-file.ts';
 import { textIn } from '../../../ui/controls/read-text-file.ts';
+import * as sharingCss from '../../../ui/sharing/sharing.module.css';
+import * as css from './workbench.module.css';
 
 interface Props {
   label: string;
@@ -49,7 +51,7 @@ export function FileField(props: Props & { text: string; rows: number }): JSX.El
 /** A button that opens a file. */
 export function OpenFile(props: Props): JSX.Element {
   return (
-    <label class="btn file s">
+    <label class={`btn ${css.file} ${sharingCss.file} s`}>
       {props.label}
       <input
         type="file"

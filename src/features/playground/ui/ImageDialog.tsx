@@ -6,6 +6,7 @@ import { behaviorOf, imageFailures, settingsOf, type ImageFailure } from '../mod
 import type { Locale } from '../../../ui/words/index.ts';
 import { playgroundWords } from '../words/index.ts';
 import { Dialog } from '../../../ui/controls/Dialog.tsx';
+import * as formsCss from '../../../ui/controls/forms.module.css';
 
 interface Props {
   locale: Locale;
@@ -35,9 +36,9 @@ export function ImageDialog({ locale, image, behavior, onDefine, onClose }: Prop
   };
   return (
     <Dialog locale={locale} title={w.imageTitle} onClose={onClose}>
-      <form method="dialog" class="fields" onSubmit={submit}>
+      <form method="dialog" class={formsCss.fields} onSubmit={submit}>
         <p>{w.imageIntro}</p>
-        <div class="field">
+        <div class={formsCss.field}>
           <label>
             <span>{w.image}</span>
             <input
@@ -53,7 +54,7 @@ export function ImageDialog({ locale, image, behavior, onDefine, onClose }: Prop
               onInput={() => setInvalid(false)}
             />
           </label>
-          <small id="image-note" class={isInvalid ? 'mistake' : ''} aria-live="polite">
+          <small id="image-note" class={isInvalid ? formsCss.mistake : ''} aria-live="polite">
             {isInvalid ? w.invalidImage : w.imageNote}
           </small>
         </div>
@@ -67,7 +68,7 @@ export function ImageDialog({ locale, image, behavior, onDefine, onClose }: Prop
             ))}
           </select>
         </label>
-        <div class="pair">
+        <div class={formsCss.pair}>
           <label>
             <span>{w.port}</span>
             <input name="port" type="number" min={1} max={65_535} defaultValue={port} />

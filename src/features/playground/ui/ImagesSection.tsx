@@ -7,6 +7,7 @@ import { playgroundWords } from '../words/index.ts';
 import { Icon } from '../../../ui/controls/icons.tsx';
 import { useLab } from '../../../ui/lab/context.tsx';
 import { ImageDialog } from './ImageDialog.tsx';
+import * as css from './workbench.module.css';
 
 /** A few of the images that every host already has. */
 const samples = ['nginx:1.25', 'nginx:1.27', 'redis', 'alpine', 'busybox', 'traefik/whoami'];
@@ -25,12 +26,12 @@ export function ImagesSection(): JSX.Element {
   return (
     <section>
       <h2>{w.imagesTitle}</h2>
-      <p class="samples">
+      <p class={css.samples}>
         {samples.map((image) => (
           <code key={image}>{image}</code>
         ))}
       </p>
-      <ul class="defined-images">
+      <ul class={css.definedImages}>
         {[...images].map(([image, behavior]) => (
           <li key={image}>
             <button type="button" onClick={() => setEditing(image)}>

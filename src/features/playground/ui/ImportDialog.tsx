@@ -10,6 +10,8 @@ import { Dialog } from '../../../ui/controls/Dialog.tsx';
 import { FileField, OpenFile } from './FileField.tsx';
 import { RehearseLink } from './RehearseLink.tsx';
 import { importErrorWords } from '../../../ui/words/sections/import-error.ts';
+import * as formsCss from '../../../ui/controls/forms.module.css';
+import * as css from './workbench.module.css';
 
 /** How long the imported swarm has run when it's first shown, in microseconds. By then most tasks have started. */
 const startTime = 30_000_000;
@@ -42,10 +44,10 @@ export default function ImportDialog(props: Props): JSX.Element {
   };
   return (
     <Dialog locale={locale} title={w.importTitle} onClose={onClose}>
-      <div class="fields">
+      <div class={formsCss.fields}>
         <p>{w.importIntro}</p>
         <CodeToCopy label={w.importCommand} code={saveTwinLine} t={t} />
-        <div class="field drop-zone">
+        <div class={`${formsCss.field} ${css.dropZone}`}>
           <FileField label={w.importField} text={text} rows={4} {...fileEvents} />
           <OpenFile label={w.chooseFile} {...fileEvents} />
         </div>
@@ -56,11 +58,11 @@ export default function ImportDialog(props: Props): JSX.Element {
               <RehearseLink page={rehearsalPage} file={text} label={w.rehearseIt} />
             </div>
           ) : (
-            fault && <p class="mistake">{importErrorWords[locale][fault]}</p>
+            fault && <p class={formsCss.mistake}>{importErrorWords[locale][fault]}</p>
           )}
           {twin && <Summary twin={twin} locale={locale} />}
         </div>
-        <label class="tick">
+        <label class={formsCss.tick}>
           <input
             type="checkbox"
             checked={keepConfigs}
@@ -100,11 +102,11 @@ function Summary({ twin, locale }: { twin: TwinLab; locale: Locale }): JSX.Eleme
   const w = playgroundWords[locale];
   const hosts = fill(w.hosts, { n: header.topology.hosts.length });
   return (
-    <div class="field">
+    <div class={formsCss.field}>
       <p>
         <b>{fill(w.found, { hosts, services: header.twin?.objects.services.length ?? 0 })}</b>
       </p>
-      <ul class="bullets" aria-label={w.differences}>
+      <ul class={css.bullets} aria-label={w.differences}>
         {differences.map((text) => (
           <li key={text.en}>{text[locale]}</li>
         ))}

@@ -4,6 +4,7 @@ import { differencesOf, servicesAsImported } from '../../../twin/index.ts';
 import { fill, type Messages } from '../../../ui/words/index.ts';
 import { playgroundWords } from '../words/index.ts';
 import { useLab } from '../../../ui/lab/context.tsx';
+import * as css from './workbench.module.css';
 
 /** How closely the open lab matches the swarm that it was imported from. */
 export default function ImportedSwarm({ twin }: { twin: Twin; t: Messages }): JSX.Element {
@@ -11,7 +12,7 @@ export default function ImportedSwarm({ twin }: { twin: Twin; t: Messages }): JS
   const w = playgroundWords[locale];
   const comparison = drawn.view && servicesAsImported(twin, drawn.view);
   return (
-    <div class="panel-note">
+    <div class={css.panelNote}>
       {comparison && comparison.total > 0 && (
         <p>
           <b>{fill(w.asInYours, { n: comparison.same, total: comparison.total })}</b>{' '}
@@ -20,7 +21,7 @@ export default function ImportedSwarm({ twin }: { twin: Twin; t: Messages }): JS
       )}
       <details open>
         <summary>{w.differences}</summary>
-        <ul class="bullets">
+        <ul class={css.bullets}>
           {differencesOf(twin).map((text) => (
             <li key={text.en}>{text[locale]}</li>
           ))}

@@ -6,6 +6,8 @@ import { commonWords } from '../../../ui/words/sections/common.ts';
 import { sharingWords } from '../../../ui/words/sections/sharing.ts';
 import { StillHosts, type StillHost } from '../../../ui/lab/map/StillHosts.tsx';
 import { isGlyphName } from '../../../ui/controls/status.tsx';
+import * as machinesCss from '../../../ui/lab/map/machines.module.css';
+import * as css from './workbench.module.css';
 
 /** A link from a newer release may have states that this one doesn't know. */
 const marksOf = (states: readonly string[]) =>
@@ -33,7 +35,7 @@ export function LabPoster({ poster, locale }: { poster: Poster; locale: Locale }
     };
   });
   return (
-    <div class="map poster" style={{ '--n': hosts.length }} role="group" aria-label={s.poster}>
+    <div class={`${machinesCss.map} ${css.poster}`} style={{ '--n': hosts.length }} role="group" aria-label={s.poster}>
       <h2 class="vh">{t.map}</h2>
       <StillHosts hosts={hosts} />
     </div>

@@ -16,6 +16,8 @@ import { replayIn, WatchReplay } from './WatchReplay.tsx';
 import { TryProject } from './TryProject.tsx';
 import { LabPoster } from './LabPoster.tsx';
 import { useSkipLinksWithoutLab } from '../../../ui/lab/accessibility/skip-links.ts';
+import * as formsCss from '../../../ui/controls/forms.module.css';
+import * as css from './workbench.module.css';
 
 /** The most commands and actions that the preview lists. */
 const maxMoments = 12;
@@ -40,7 +42,7 @@ export function LinkPreview({ locale, lab, content, onOpen }: Props): JSX.Elemen
   if (test && !replay) {
     const { card, request } = projectWords[locale];
     return (
-      <main class="link-preview" id="text" tabIndex={-1}>
+      <main class={css.linkPreview} id="text" tabIndex={-1}>
         <div>
           <h1 id="_top" ref={heading} tabIndex={-1}>
             {fill(card.title, { title: test.title })}
@@ -60,16 +62,16 @@ export function LinkPreview({ locale, lab, content, onOpen }: Props): JSX.Elemen
     );
   }
   return (
-    <main class="link-preview" id="text" tabIndex={-1}>
+    <main class={css.linkPreview} id="text" tabIndex={-1}>
       <div>
-        <a class="breadcrumb" href={location.pathname}>
+        <a class={css.breadcrumb} href={location.pathname}>
           {w.title}
         </a>
         <h1 id="_top" ref={heading} tabIndex={-1}>
           {isStack ? fill(w.stackPreviewTitle, { name: content.stack.name }) : labTitle(lab, locale)}
         </h1>
         <p>{isStack ? w.stackPreviewIntro : s.ask}</p>
-        <div class="row wrapping">
+        <div class={`row ${formsCss.wrapping}`}>
           {test && <TryProject {...{ test, locale }} />}
           {replay && <WatchReplay class={test ? 'btn' : 'btn primary'} {...{ locale, lab, replay, onOpen }} />}
           <button type="button" class={replay ? 'btn' : 'btn primary'} onClick={onOpen}>
@@ -107,7 +109,7 @@ function LabPreview({ locale, lab }: { locale: Locale; lab: SharedLab }): JSX.El
   if (done.length > maxMoments) listed.push(fill(s.andMore, { n: done.length - maxMoments }));
   return (
     <>
-      <ul class="facts">
+      <ul class={css.facts}>
         <li>{fill(s.hosts, { n: hosts.length })}</li>
         <li>{fill(s.inputs, { n: done.length })}</li>
         <li>{fill(s.minutes, { n: minutes })}</li>

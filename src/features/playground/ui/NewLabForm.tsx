@@ -15,6 +15,8 @@ import { maxNameLength } from '../model/playground-address.ts';
 import { fill, type Locale } from '../../../ui/words/index.ts';
 import { playgroundWords } from '../words/index.ts';
 import { Counter, NumberInput } from './Counter.tsx';
+import * as formsCss from '../../../ui/controls/forms.module.css';
+import * as css from './workbench.module.css';
 
 /** The kinds of hosts, with the limits of each. */
 const hostKinds = [
@@ -54,7 +56,7 @@ export function NewLabForm(props: Props): JSX.Element {
       }}
     >
       <h2 id="new-lab">{w.newLab}</h2>
-      <div class="fields">
+      <div class={formsCss.fields}>
         <div>
           {hostKinds.map(([kind, min, max]) => (
             <Counter
@@ -68,11 +70,11 @@ export function NewLabForm(props: Props): JSX.Element {
             />
           ))}
         </div>
-        <p class="panel-note" role="status">
+        <p class={css.panelNote} role="status">
           {tolerance === 0 ? w.noTolerance : fill(w.tolerance, { n: tolerance, all: managers })}{' '}
           {managers % 2 === 0 && w.evenManagers} {room === 0 && fill(w.full, { n: maxPlaygroundHosts })}
         </p>
-        <div class="pair">
+        <div class={formsCss.pair}>
           <label>
             <span>{w.name}</span>
             <input value={name} maxLength={maxNameLength} onInput={(event) => setName(event.currentTarget.value)} />
@@ -95,8 +97,8 @@ export function NewLabForm(props: Props): JSX.Element {
         </div>
         <details>
           <summary>{w.moreOptions}</summary>
-          <div class="fields">
-            <label class="tick">
+          <div class={formsCss.fields}>
+            <label class={formsCss.tick}>
               <input
                 type="checkbox"
                 checked={hasSwarm}

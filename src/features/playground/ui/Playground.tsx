@@ -10,6 +10,8 @@ import { keepInLanguageLink } from './address.ts';
 import { labTitle } from './lab-title.ts';
 import { LinkPreview } from './LinkPreview.tsx';
 import { Workbench } from './Workbench.tsx';
+import * as workCss from '../../../ui/lab/work.module.css';
+import * as css from './workbench.module.css';
 
 interface Props {
   locale: Locale;
@@ -42,15 +44,15 @@ export default function Playground(props: Props): JSX.Element {
 
   if (!destination)
     return (
-      <div class="work workbench opening">
+      <div class={`${workCss.work} ${css.workbench} ${css.opening}`}>
         <main data-keywords={keywords}>
           <h1 id="_top">{w.title}</h1>
-          <div class="body" id="text" tabIndex={-1}>
+          <div class={workCss.body} id="text" tabIndex={-1}>
             <p class="mute">{w.intro}</p>
             <noscript>{w.noScript}</noscript>
           </div>
         </main>
-        <section class="lab" aria-label={commonWords[locale].lab}>
+        <section class={workCss.lab} aria-label={commonWords[locale].lab}>
           <div id="map" />
           <div id="screens" />
         </section>

@@ -12,6 +12,8 @@ import { addressOf } from './address.ts';
 import { tellOtherTabs } from './follow-other-tabs.ts';
 import { displayName } from './lab-title.ts';
 import { isComposing } from '../../../ui/controls/composing.ts';
+import * as formsCss from '../../../ui/controls/forms.module.css';
+import * as css from './workbench.module.css';
 
 interface Props {
   labs: NamedLabs;
@@ -82,7 +84,7 @@ export function SavedLabs({ labs, current, courseLab }: Props): JSX.Element | nu
     if (editing?.name === name && editing.action === 'rename')
       return (
         <form
-          class="row fields"
+          class={`row ${formsCss.fields}`}
           onSubmit={(event) => {
             event.preventDefault();
             rename(name, (new FormData(event.currentTarget).get('name') as string).trim());
@@ -144,13 +146,13 @@ export function SavedLabs({ labs, current, courseLab }: Props): JSX.Element | nu
       <h2 ref={heading} tabIndex={-1}>
         {w.savedLabs}
       </h2>
-      <ul class="saved-labs">
+      <ul class={css.savedLabs}>
         {list.map((saved) => (
           <li key={saved.name}>{row(saved)}</li>
         ))}
       </ul>
       {error !== '' && (
-        <p class="mistake" role="alert">
+        <p class={formsCss.mistake} role="alert">
           {error}
         </p>
       )}

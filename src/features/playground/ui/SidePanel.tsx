@@ -24,6 +24,9 @@ import { NewLabForm } from './NewLabForm.tsx';
 import { SavedLabs } from './SavedLabs.tsx';
 import { StartingPoints } from './StartingPoints.tsx';
 import { importErrorWords } from '../../../ui/words/sections/import-error.ts';
+import * as formsCss from '../../../ui/controls/forms.module.css';
+import * as workCss from '../../../ui/lab/work.module.css';
+import * as css from './workbench.module.css';
 
 const ImportDialog = lazy(() => import('./ImportDialog.tsx'));
 const ImportedSwarm = lazy(() => import('./ImportedSwarm.tsx'));
@@ -68,17 +71,17 @@ export function SidePanel({ current, app, problem, courseLab, offersImport, rehe
   return (
     <main>
       {title !== undefined && (
-        <a class="breadcrumb" href={location.pathname}>
+        <a class={css.breadcrumb} href={location.pathname}>
           {w.title}
         </a>
       )}
       <h1 id="_top">{title ?? w.title}</h1>
       {error !== '' && (
-        <p class="mistake" role="alert">
+        <p class={formsCss.mistake} role="alert">
           {error}
         </p>
       )}
-      <div class="body" id="text" tabIndex={-1}>
+      <div class={workCss.body} id="text" tabIndex={-1}>
         {title === undefined && <p class="mute">{w.intro}</p>}
         {title !== undefined && <AboutLab {...{ current, app, labs }} onError={setError} />}
         {current.header.twin && <ImportedSwarm twin={current.header.twin} t={t} />}
@@ -91,7 +94,7 @@ export function SidePanel({ current, app, problem, courseLab, offersImport, rehe
         <SavedLabs labs={labs} current={current.name} courseLab={courseLab} />
         <NewLabForm engine={courseLab?.start.engine ?? 28} locale={locale} onStart={onStart} />
       </div>
-      <footer class="foot">
+      <footer class={workCss.foot}>
         {offersImport && (
           <button type="button" class="btn s" onClick={() => setImported('')}>
             {w.importButton}

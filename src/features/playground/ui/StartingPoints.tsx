@@ -6,6 +6,7 @@ import { builtInStart } from '../model/playground-address.ts';
 import { playgroundWords } from '../words/index.ts';
 import { useLab } from '../../../ui/lab/context.tsx';
 import { addressOf } from './address.ts';
+import * as css from './workbench.module.css';
 
 interface Props {
   current: string | undefined;
@@ -23,7 +24,7 @@ export function StartingPoints({ current, courseLab, children }: Props): JSX.Ele
   return (
     <section>
       <h2>{w.startingPointsTitle}</h2>
-      <ul class="starting-points">
+      <ul class={css.startingPoints}>
         {names.map((name) => (
           <li key={name}>
             <a href={addressOf(name)} aria-current={name === current ? 'page' : undefined}>
@@ -41,11 +42,11 @@ export function StartingPoints({ current, courseLab, children }: Props): JSX.Ele
 /** A hexagon for each host, dark for managers. */
 function HostDots({ topology: { hosts, swarm = [] } }: { topology: Topology }): JSX.Element {
   return (
-    <span class="dots" aria-hidden="true">
+    <span class={css.dots} aria-hidden="true">
       {hosts.map(({ name }) => (
         <i
           key={name}
-          class={name === swarm[0] || (swarm.includes(name) && name.includes('manager')) ? 'manager' : ''}
+          class={name === swarm[0] || (swarm.includes(name) && name.includes('manager')) ? css.manager : ''}
         />
       ))}
     </span>

@@ -4,6 +4,7 @@ import type { SampleAppName } from '../model/sample-apps.ts';
 import { suggestedCommands } from '../model/suggested-commands.ts';
 import { playgroundWords } from '../words/index.ts';
 import { useLab } from '../../../ui/lab/context.tsx';
+import * as css from './workbench.module.css';
 
 /** Commands to try, below the terminal. `command-buttons.ts` listens to their buttons. */
 export function SuggestedCommands({ app }: { app: SampleAppName | undefined }): JSX.Element {
@@ -12,7 +13,7 @@ export function SuggestedCommands({ app }: { app: SampleAppName | undefined }): 
   const commands = drawn.view ? suggestedCommands(drawn.view, app, terminals.active) : [];
   const usualHost = commands.at(-1)?.host;
   return (
-    <div class="suggested" role="group" aria-label={w.suggestions}>
+    <div class={css.suggested} role="group" aria-label={w.suggestions}>
       <span class="faint hide-s">{w.try}</span>
       {commands.map(({ host, line }) => (
         <button type="button" class="btn s" key={`${host} ${line}`} data-run={line} data-host={host}>

@@ -25,6 +25,9 @@ import { SuggestedCommands } from './SuggestedCommands.tsx';
 import { displayName } from './lab-title.ts';
 import { LabPanes } from '../../../ui/lab/LabPanes.tsx';
 import { WhySlot } from '../../../ui/lab/why/WhySlot.tsx';
+import * as terminalCss from '../../../ui/lab/terminal/terminal.module.css';
+import * as workCss from '../../../ui/lab/work.module.css';
+import * as css from './workbench.module.css';
 
 interface Props {
   locale: Locale;
@@ -51,7 +54,7 @@ export function Workbench(props: Props): JSX.Element {
   useLayoutEffect(() => {
     page.layout.showView(problem || asksForImport() ? 'text' : 'lab');
     connectSitePage(page);
-    endStartWhenShown(page, document.querySelector<HTMLElement>('.screen')!, isRecorded);
+    endStartWhenShown(page, document.querySelector<HTMLElement>(`.${terminalCss.screen}`)!, isRecorded);
     if (navigator.maxTouchPoints > 0) keepAboveKeyboard();
   }, [page, problem, isRecorded]);
   useLayoutEffect(() => {
@@ -69,9 +72,9 @@ export function Workbench(props: Props): JSX.Element {
   }, [page, rehearsalPage, w]);
   return (
     <LabContext.Provider value={page}>
-      <div class="work workbench">
+      <div class={`${workCss.work} ${css.workbench}`}>
         <SidePanel current={current} {...{ app, problem, courseLab, offersImport, rehearsalPage }} />
-        <section class="lab" aria-label={t.lab}>
+        <section class={workCss.lab} aria-label={t.lab}>
           <Splitter
             label={w.resizePanel}
             property="--panel-w"

@@ -4,14 +4,17 @@ import { fill } from '../../../ui/words/index.ts';
 import { Outliner } from '../model/report/outline.ts';
 import { useRehearsal } from './context.ts';
 import { ServiceName } from './parts.tsx';
+import * as badgeCss from '../../../ui/controls/badge.module.css';
+import * as boxCss from '../../../ui/controls/box.module.css';
+import * as css from './rehearsal-report.module.css';
 
 const signs = { added: '+', changed: '~', removed: '−' } as const;
 
 /** The style of a change's badge. Harmless changes get none. */
 function badgeOf({ change, replaced, runsAgain }: ServiceChange): string | undefined {
-  if (change === 'refused' || change === 'removed') return 'badge bad';
-  if (runsAgain || replaced > 0) return 'badge warn';
-  return change === 'made' ? 'badge ok' : undefined;
+  if (change === 'refused' || change === 'removed') return `${badgeCss.badge} ${badgeCss.bad}`;
+  if (runsAgain || replaced > 0) return `${badgeCss.badge} ${badgeCss.warn}`;
+  return change === 'made' ? `${badgeCss.badge} ${badgeCss.ok}` : undefined;
 }
 
 /** The services and their changed fields, with the most disruptive changes first. */
@@ -22,13 +25,13 @@ export function Changes({ changes }: { changes: readonly ServiceChange[] }): JSX
   const { services } = new Outliner({ language: locale }).changes({ name: '', changes: sorted });
   const changed = changes.filter(({ change }) => !['same', 'left', 'unreached'].includes(change)).length;
   return (
-    <section class="box">
+    <section class={boxCss.box}>
       <header>
         <h3>{w.changes.title}</h3>
-        <span class="aside">{fill(w.changes.count, { changed, n: changes.length })}</span>
+        <span class={boxCss.aside}>{fill(w.changes.count, { changed, n: changes.length })}</span>
       </header>
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- the keyboard must be able to scroll it */}
-      <ul class="changed-services" tabIndex={0} aria-label={w.changes.title}>
+      <ul class={css.changedServices} tabIndex={0} aria-label={w.changes.title}>
         {sorted.map((each, position) => (
           <li key={each.service}>
             <p class="row">

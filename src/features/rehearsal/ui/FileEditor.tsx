@@ -5,6 +5,7 @@ import { OpenError, textAt } from './state/open-files.ts';
 import { fill, type Messages } from '../../../ui/words/index.ts';
 import { createEditor, type Editor } from '../../../ui/lab/editor/codemirror.ts';
 import { useRehearsal } from './context.ts';
+import * as css from './stack-editor.module.css';
 
 /** The editor of a file other than the stack file. An edit of a folder's file changes only the page's copy. */
 export default function FileEditor({ path }: { path: string; t: Messages }): JSX.Element {
@@ -46,7 +47,7 @@ export default function FileEditor({ path }: { path: string; t: Messages }): JSX
   return (
     <>
       {error && <p>{fill(w.files[error.problem], { name: path, n: '' })}</p>}
-      <div class="stack-editor" hidden={error !== undefined} ref={place} />
+      <div class={css.stackEditor} hidden={error !== undefined} ref={place} />
     </>
   );
 }

@@ -7,6 +7,7 @@ import { commonWords } from '../../../ui/words/sections/common.ts';
 import { Icon } from '../../../ui/controls/icons.tsx';
 import { lazy } from '../../../ui/controls/lazy.tsx';
 import { useRehearsal } from './context.ts';
+import * as css from './files-tab.module.css';
 
 const FileEditor = lazy(() => import('./FileEditor.tsx'));
 
@@ -30,7 +31,7 @@ export function FilesTab(): JSX.Element {
   const remove = (): void =>
     session.load({ ...draft, texts: Object.fromEntries(Object.entries(texts).filter(([each]) => each !== path)) });
   return (
-    <div class="files-tab">
+    <div class={css.filesTab}>
       {compose && (
         <label class="row">
           <span>{w.project.directory}</span>

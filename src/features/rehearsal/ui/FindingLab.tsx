@@ -21,6 +21,9 @@ import { TimeBar } from '../../../ui/lab/time/TimeBar.tsx';
 import { ShareLab } from '../../../ui/sharing/ShareLab.tsx';
 import { useRehearsal } from './context.ts';
 import { LabPanes } from '../../../ui/lab/LabPanes.tsx';
+import * as badgeCss from '../../../ui/controls/badge.module.css';
+import * as css from './finding-lab.module.css';
+import * as workCss from '../../../ui/lab/work.module.css';
 
 interface Props extends Reports {
   /** Without one, it's the lab of the deployment. */
@@ -71,7 +74,7 @@ export default function FindingLab({ rehearsal, hidden, finding, t, onClose }: P
     : { headline: fill(w.lab.title, { name: rehearsal.name }), rest: w.lab.about };
   return (
     <LabContext.Provider value={page}>
-      <div class="watched-finding" data-severity={finding?.severity}>
+      <div class={css.watchedFinding} data-severity={finding?.severity}>
         <button type="button" class="btn" onClick={onClose}>
           <Icon name="back" />
           {w.watch.back}
@@ -86,7 +89,7 @@ export default function FindingLab({ rehearsal, hidden, finding, t, onClose }: P
         </div>
         {finding && <FailedRequests page={page} replay={replay} />}
       </div>
-      <section class="lab" aria-label={t.lab} ref={lab}>
+      <section class={workCss.lab} aria-label={t.lab} ref={lab}>
         <LabPanes t={t} height={{ property: '--watch-h', min: 120, initial: 300 }}>
           <TimeBar t={t}>
             <ShareLab t={t} publicCopy={publicCopy} />
@@ -128,5 +131,9 @@ function FailedRequests({ page, replay }: { page: LabPage; replay: Replay }): JS
     [page, replay],
   );
   if (count.asked === 0) return null;
-  return <span class={count.lost > 0 ? 'badge bad' : 'badge'}>{fill(w.watch.requests, count)}</span>;
+  return (
+    <span class={count.lost > 0 ? `${badgeCss.badge} ${badgeCss.bad}` : badgeCss.badge}>
+      {fill(w.watch.requests, count)}
+    </span>
+  );
 }

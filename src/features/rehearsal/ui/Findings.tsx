@@ -8,6 +8,10 @@ import { fill } from '../../../ui/words/index.ts';
 import { Icon } from '../../../ui/controls/icons.tsx';
 import { useRehearsal } from './context.ts';
 import { LessonLink, LineLink, Pin, Snippet } from './parts.tsx';
+import * as badgeCss from '../../../ui/controls/badge.module.css';
+import * as boxCss from '../../../ui/controls/box.module.css';
+import * as partsCss from './parts.module.css';
+import * as css from './rehearsal-report.module.css';
 
 /** The most important errors and warnings that this deployment causes, and the report's notes. */
 export function Caused({ rehearsal }: { rehearsal: Rehearsal }): JSX.Element {
@@ -18,11 +22,13 @@ export function Caused({ rehearsal }: { rehearsal: Rehearsal }): JSX.Element {
   const warnings = shown.length + more.length - errors;
   const fixes = [...shown, ...more].flat().filter(({ finding }) => finding.fix).length;
   return (
-    <section class="box caused">
+    <section class={`${boxCss.box} ${css.caused}`}>
       <header>
         <h3>{refusal !== undefined && changes.length === 0 ? w.caused.refused : w.caused.title}</h3>
-        {errors > 0 && <span class="badge bad">{fill(w.caused.errors, { n: errors })}</span>}
-        {warnings > 0 && <span class="badge warn">{fill(w.caused.warnings, { n: warnings })}</span>}
+        {errors > 0 && <span class={`${badgeCss.badge} ${badgeCss.bad}`}>{fill(w.caused.errors, { n: errors })}</span>}
+        {warnings > 0 && (
+          <span class={`${badgeCss.badge} ${badgeCss.warn}`}>{fill(w.caused.warnings, { n: warnings })}</span>
+        )}
         {fix && fixes > 1 && (
           <button
             type="button"
@@ -37,8 +43,8 @@ export function Caused({ rehearsal }: { rehearsal: Rehearsal }): JSX.Element {
         )}
       </header>
       <FindingList rehearsal={rehearsal} entries={shown} />
-      {errors + warnings === 0 && <p class="in mute">{w.caused.none}</p>}
-      <ul class="notes mute">
+      {errors + warnings === 0 && <p class={`${boxCss.inside} mute`}>{w.caused.none}</p>}
+      <ul class={`${css.notes} mute`}>
         {notesOf(rehearsal).map((note) => (
           <li key={note.en}>{forPage(note[locale])}</li>
         ))}
@@ -76,7 +82,7 @@ function Item({ rehearsal, similar }: { rehearsal: Rehearsal; similar: readonly 
     heading.current!.closest('li')!.scrollIntoView({ block: 'nearest' });
   }, [revealed, index]);
   return (
-    <li class="finding" data-selected={isSelected}>
+    <li class={css.finding} data-selected={isSelected}>
       <Pin {...listed} />
       <div>
         <h4>
@@ -94,12 +100,12 @@ function Item({ rehearsal, similar }: { rehearsal: Rehearsal; similar: readonly 
           <LessonLink lesson={lesson} isAfterText={place !== undefined} />
         </p>
         {others.length > 0 && (
-          <p class="also">
+          <p class={css.also}>
             {w.also}
             {others.map((other) => (
               <button
                 type="button"
-                class="line-link"
+                class={partsCss.lineLink}
                 key={other.index}
                 onClick={() => session.showFinding(other.index)}
               >
@@ -110,7 +116,7 @@ function Item({ rehearsal, similar }: { rehearsal: Rehearsal; similar: readonly 
         )}
         {accepted !== undefined && <p>{fill(w.reason, { reason: accepted })}</p>}
       </div>
-      <div class="buttons">
+      <div class={css.buttons}>
         {fix ? (
           <button
             type="button"
@@ -149,9 +155,9 @@ function Remedy({ kind, fix, suggestion }: Finding): JSX.Element | null {
   const isAboutRelease = ['gap', 'too-early', 'lost-requests'].includes(kind);
   if (!fix && !suggestion) return null;
   return (
-    <div class="remedy">
+    <div class={css.remedy}>
       {fix && (
-        <div class="patch">
+        <div class={css.patch}>
           <pre>
             {changedLines(fix.patch).map(({ sign, text }, i) =>
               sign === '+' ? <ins key={i}>+ {text}</ins> : <del key={i}>- {text}</del>,

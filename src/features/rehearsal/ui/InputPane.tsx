@@ -21,6 +21,9 @@ import { MenuButton } from './MenuButton.tsx';
 import { OpenButton, OpeningStatus } from './OpenButton.tsx';
 import { SwarmTab } from './SwarmTab.tsx';
 import { VariablesTab } from './VariablesTab.tsx';
+import * as css from './input-pane.module.css';
+import * as partsCss from './parts.module.css';
+import * as tabsCss from '../../../ui/controls/tabs.module.css';
 
 const StackEditor = lazy(() => import('./StackEditor.tsx'));
 
@@ -44,8 +47,8 @@ export function InputPane({ isKept }: { isKept: boolean }): JSX.Element {
   const variables = usedVariables(draft).length;
   const labels = { ...w.tabs, stack: draft.fileName, files: draft.compose ? w.project.tab : w.tabs.files };
   return (
-    <section class="input-pane" aria-label={w.panes.input}>
-      <div class="tabs">
+    <section class={css.inputPane} aria-label={w.panes.input}>
+      <div class={tabsCss.tabs}>
         <Tabs
           label={w.tabs.label}
           menuLabel={w.tabs.label}
@@ -70,14 +73,14 @@ export function InputPane({ isKept }: { isKept: boolean }): JSX.Element {
         {tab === 'variables' && <VariablesTab />}
       </div>
       {tab === 'stack' && session.report.value && <Legend />}
-      {tab === 'before' && <p class="hint">{w.beforeHints[draft.target]}</p>}
+      {tab === 'before' && <p class={css.hint}>{w.beforeHints[draft.target]}</p>}
       {tab === (draft.compose ? 'files' : 'stack') && <OtherKind />}
       <div role="status">
-        {session.pane.value === 'input' && <OpeningStatus class="hint only-alone" />}
-        {!isKept && <p class="hint bad">{w.notKept}</p>}
+        {session.pane.value === 'input' && <OpeningStatus class={`${css.hint} ${css.onlyAlone}`} />}
+        {!isKept && <p class={`${css.hint} ${css.bad}`}>{w.notKept}</p>}
         <Replaced />
       </div>
-      <div class="actions">
+      <div class={css.actions}>
         <OpenButton kind="folder" class="btn quiet s" label={w.files.folder} title={w.project.start.folder} />
         <OpenButton kind="files" class="btn quiet s" label={w.files.open} title={w.files.hints[tab]} />
         <MenuButton
@@ -103,11 +106,11 @@ function OtherKind(): JSX.Element | null {
   const { session, w } = useRehearsal();
   const draft = session.draft.value;
   const offer = (text: string, label: string, make: () => Draft | Promise<Draft>): JSX.Element => (
-    <p class="hint">
+    <p class={css.hint}>
       <span class="grow">{text}</span>
       <button
         type="button"
-        class="line-link"
+        class={partsCss.lineLink}
         onClick={() => void Promise.resolve(make()).then((next) => session.load(next))}
       >
         {label}
@@ -148,18 +151,18 @@ function RehearseButton(): JSX.Element {
 function Legend(): JSX.Element {
   const { legend } = useRehearsal().w;
   return (
-    <p class="hint marks">
+    <p class={`${css.hint} ${css.marks}`}>
       <span>
-        <i class="changed-mark" />
+        <i class={css.changedMark} />
         {legend.changed}
       </span>
       <span>
-        <i class="number error" />
-        <i class="number warning" />
+        <i class={partsCss.number} />
+        <i class={`${partsCss.number} ${partsCss.warning}`} />
         {legend.caused}
       </span>
       <span>
-        <i class="risk-mark" />
+        <i class={partsCss.riskMark} />
         {legend.risk}
       </span>
     </p>
@@ -172,9 +175,9 @@ function Replaced(): JSX.Element | null {
   const kind = session.undoable.value?.kind;
   if (kind === undefined || kind === 'fixed') return null;
   return (
-    <p class="hint">
+    <p class={css.hint}>
       <span class="grow">{w.undoable[kind]}</span>
-      <button type="button" class="line-link" onClick={() => session.undo()}>
+      <button type="button" class={partsCss.lineLink} onClick={() => session.undo()}>
         {w.undo}
       </button>
     </p>

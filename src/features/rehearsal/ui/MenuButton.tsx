@@ -1,6 +1,7 @@
 import type { JSX } from 'preact';
 import { Icon } from '../../../ui/controls/icons.tsx';
 import { MoreMenu } from '../../../ui/controls/MoreMenu.tsx';
+import * as css from './parts.module.css';
 
 interface Props {
   id: string;
@@ -21,7 +22,7 @@ export function MenuButton({ id, label, items, ...button }: Props): JSX.Element 
   return (
     <MoreMenu id={id} label={label} button={{ ...button, content }}>
       {items.map(({ title, about, onSelect }) => (
-        <button type="button" class="btn quiet choice" key={title} onClick={onSelect}>
+        <button type="button" class={`btn quiet ${css.choice}`} key={title} onClick={onSelect}>
           <b>{title}</b> <small class="mute">{about}</small>
         </button>
       ))}

@@ -4,6 +4,8 @@ import { mostFiles } from './state/open-files.ts';
 import { fill } from '../../../ui/words/index.ts';
 import { Icon } from '../../../ui/controls/icons.tsx';
 import { useRehearsal } from './context.ts';
+import * as css from './input-pane.module.css';
+import * as rehearsalReportCss from './rehearsal-report.module.css';
 
 /** Opens the browser's picker for a folder, or for files. */
 export function OpenButton(props: {
@@ -44,7 +46,7 @@ export function OpeningStatus({ class: style }: { class: string }): JSX.Element 
   if (status === undefined || status === 'dragging') return null;
   if (status === 'reading') return <p class={style}>{w.files.reading}</p>;
   return (
-    <p class={`${style} bad`}>
+    <p class={`${style} ${css.bad} ${rehearsalReportCss.bad}`}>
       <span class="grow">
         {fill(w.files[status.problem], { name: status.path, n: mostFiles.toLocaleString('en') })}
       </span>

@@ -13,6 +13,9 @@ import { ReportPane } from './ReportPane.tsx';
 import { startSession } from './start-session.ts';
 import { useOpening } from './use-opening.ts';
 import { useWatched } from './use-watched.ts';
+import * as findingLabCss from './finding-lab.module.css';
+import * as phoneCss from '../../../ui/layout/phone.module.css';
+import * as css from './rehearsal.module.css';
 
 const FindingLab = lazy(() => import('./FindingLab.tsx'));
 
@@ -62,7 +65,7 @@ export default function RehearsalPage({ locale, titles }: Props): JSX.Element {
     <RehearsalContext.Provider value={{ session, locale, w, titles, watch: open, opening }}>
       {/* The panes stay mounted behind the lab, so that they keep their scroll positions and the editor's history. */}
       <div
-        class="both"
+        class={css.both}
         data-pane={session.pane.value}
         data-dragging={opening.status.value === 'dragging'}
         inert={isWatching}
@@ -73,7 +76,7 @@ export default function RehearsalPage({ locale, titles }: Props): JSX.Element {
         <PaneBar />
       </div>
       {watched && (
-        <div class="watching">
+        <div class={findingLabCss.watching}>
           <FindingLab key={index} {...watched} t={commonWords[locale]} onClose={close} />
         </div>
       )}
@@ -85,7 +88,7 @@ export default function RehearsalPage({ locale, titles }: Props): JSX.Element {
 function PaneBar(): JSX.Element {
   const { session, w } = useRehearsal();
   return (
-    <nav class="mbar" aria-label={w.panes.label}>
+    <nav class={phoneCss.mbar} aria-label={w.panes.label}>
       {(['input', 'report'] as const).map((pane) => (
         <button
           type="button"

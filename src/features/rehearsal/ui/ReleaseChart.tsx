@@ -9,6 +9,8 @@ import { useRehearsal } from './context.ts';
 import { colorOf } from './parts.tsx';
 import { failuresOf } from '../model/report/requests.ts';
 import type { Chart, Lane } from './state/chart.ts';
+import * as boxCss from '../../../ui/controls/box.module.css';
+import * as css from './rehearsal-report.module.css';
 
 /** A piece for each number of running tasks. It's red where a service that had some has none. */
 const piecesOf = ({ steps, most }: Lane, length: number): Piece[] =>
@@ -53,13 +55,13 @@ export function ReleaseChart(props: {
   });
   const rows = requests.asked > 0 ? [failures, ...services] : services;
   return (
-    <section class="box release-chart">
+    <section class={`${boxCss.box} ${css.releaseChart}`}>
       <header>
         <h3>{release.isNext ? w.nextTitle : w.title}</h3>
-        <span class="aside">{w.about}</span>
+        <span class={boxCss.aside}>{w.about}</span>
       </header>
       <TimeChart chart={{ from: 0, until: length * second, ticks, marks: [], rows }} />
-      {omitted > 0 && <p class="in mute">{fill(w.omitted, { n: omitted })}</p>}
+      {omitted > 0 && <p class={`${boxCss.inside} mute`}>{fill(w.omitted, { n: omitted })}</p>}
     </section>
   );
 }

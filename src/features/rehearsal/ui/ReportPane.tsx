@@ -17,6 +17,7 @@ import { ReleaseChart } from './ReleaseChart.tsx';
 import { Start } from './Start.tsx';
 import { summaryOf, Verdict } from './Verdict.tsx';
 import { WhatIf } from './WhatIf.tsx';
+import * as css from './rehearsal-report.module.css';
 
 /** The right pane: the conversion and the report, or as much of them as is known. */
 export function ReportPane(): JSX.Element {
@@ -41,17 +42,17 @@ export function ReportPane(): JSX.Element {
   /** Most of the pane's buttons disappear once they're pressed. */
   const keepFocus = (): void =>
     void setTimeout(() => document.activeElement === document.body && pane.current?.focus({ preventScroll: true }));
-  const hadFocus = document.activeElement?.closest('.report-pane') != null;
+  const hadFocus = document.activeElement?.closest(`.${css.reportPane}`) != null;
   useEffect(() => {
     if (hadFocus) keepFocus();
   }, [hadFocus, report, draft.conversion]);
   return (
     // The keyboard must be able to scroll the pane.
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
-    <section class="report-pane" aria-label={w.panes.report} tabIndex={0} ref={pane} onClickCapture={keepFocus}>
-      <div role="status" class="notices">
+    <section class={css.reportPane} aria-label={w.panes.report} tabIndex={0} ref={pane} onClickCapture={keepFocus}>
+      <div role="status" class={css.notices}>
         {outdated && (
-          <p class="banner outdated">
+          <p class={`${css.banner} ${css.outdated}`}>
             <Icon name="faults" size={16} />
             <span class="grow">{needsConversion(draft) ? w.project.outdated : w.outdated[outdated]}</span>
             <button type="button" class="btn primary s" onClick={() => session.rehearse()}>
@@ -59,9 +60,11 @@ export function ReportPane(): JSX.Element {
             </button>
           </p>
         )}
-        <OpeningStatus class="banner" />
+        <OpeningStatus class={css.banner} />
         {lacking.length > 0 && (
-          <p class="banner warn">{fill(w.lackingPasswords, { names: lacking.join(', '), placeholder })}</p>
+          <p class={`${css.banner} ${css.warn}`}>
+            {fill(w.lackingPasswords, { names: lacking.join(', '), placeholder })}
+          </p>
         )}
         {draft.conversion?.result.ok && <ConversionNotices converted={draft.conversion.result} />}
         <Fixed />
@@ -69,7 +72,7 @@ export function ReportPane(): JSX.Element {
       {isEmpty ? (
         <Start />
       ) : (
-        <div class="results" data-outdated={outdated !== undefined}>
+        <div class={css.results} data-outdated={outdated !== undefined}>
           {differs && <Compared />}
           <Verdict report={report} />
           {!converted && <Questions />}
@@ -90,7 +93,7 @@ function Fixed(): JSX.Element | null {
   const { kind, report } = session.undoable.value ?? {};
   if (kind !== 'fixed' || !report) return null;
   return (
-    <p class="banner">
+    <p class={css.banner}>
       <span class="grow">
         <b>{w.undoable.fixed}</b> {w.beforeFix} {report.rehearsal.verdict.text[locale]} {summaryOf(report.rehearsal, w)}
       </span>
@@ -112,7 +115,7 @@ function Details({ rehearsal }: { rehearsal: Rehearsal }): JSX.Element {
     <>
       {changes.length > 0 && (
         <Folded {...w.deployment}>
-          <div class="side-by-side">
+          <div class={css.sideBySide}>
             <Changes changes={changes} />
             {release && chart && <ReleaseChart {...{ chart, release, changes }} />}
           </div>
@@ -127,7 +130,7 @@ function Details({ rehearsal }: { rehearsal: Rehearsal }): JSX.Element {
         ))}
       {unknowns.length > 0 && (
         <Folded {...w.unknowns} count={unknowns.length}>
-          <ul class="notes">
+          <ul class={css.notes}>
             {unknowns.map(({ what, place }, i) => (
               <li key={i}>
                 {what[locale]} {place && <LineLink line={place.line} />}
@@ -140,7 +143,7 @@ function Details({ rehearsal }: { rehearsal: Rehearsal }): JSX.Element {
       {/* If Docker can't even read the file, nothing was assumed. */}
       {(refusal === undefined || changes.length > 0) && (
         <Folded {...w.assumptions} count={assumed.length}>
-          <ul class="notes">
+          <ul class={css.notes}>
             {assumed.map((text) => (
               <li key={text}>{text}</li>
             ))}

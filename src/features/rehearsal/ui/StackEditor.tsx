@@ -7,6 +7,7 @@ import type { Messages } from '../../../ui/words/index.ts';
 import { createEditor, type Editor } from '../../../ui/lab/editor/codemirror.ts';
 import { useRehearsal } from './context.ts';
 import { reportMarks, setMarks, setSelected } from './editor-marks.ts';
+import * as css from './stack-editor.module.css';
 
 /** Changes the text in one step that Ctrl+Z undoes, and touches only the part that differs. */
 function replaceText(view: EditorView, text: string): void {
@@ -63,5 +64,5 @@ export default function StackEditor({ file }: { file: 'stack' | 'before'; t: Mes
   useEffect(() => {
     if (file === 'stack' && revealed.line !== undefined) made.current!.editor.goTo(revealed.line);
   }, [file, revealed]);
-  return <div class="stack-editor" ref={place} />;
+  return <div class={css.stackEditor} ref={place} />;
 }

@@ -8,6 +8,7 @@ import { pageAddress } from '../../../ui/layout/site-root.ts';
 import { CodeToCopy } from '../../../ui/sharing/CodeToCopy.tsx';
 import { SecretsGate } from '../../../ui/sharing/SecretsGate.tsx';
 import { useRehearsal } from './context.ts';
+import * as formsCss from '../../../ui/controls/forms.module.css';
 
 /** The longest link that chat and email apps leave intact. */
 const longestSafeLink = 8192;
@@ -25,10 +26,12 @@ export default function StackLinkDialog({ stack, t, onClose }: Props & { onClose
   const found = useMemo(() => findSecrets([filePassage(`${name}.yml`, file)]), [name, file]);
   return (
     <Dialog locale={locale} title={w.link.title} onClose={onClose}>
-      <div class="fields">
+      <div class={formsCss.fields}>
         <p>{w.link.about}</p>
         {isTooLarge || !isStackName(name) ? (
-          <p class="mistake">{isTooLarge ? fill(w.link.tooLarge, { n: maxStackBytes / 1024 }) : w.link.longName}</p>
+          <p class={formsCss.mistake}>
+            {isTooLarge ? fill(w.link.tooLarge, { n: maxStackBytes / 1024 }) : w.link.longName}
+          </p>
         ) : (
           <SecretsGate {...{ locale, found }}>{() => <StackLink {...{ stack, t }} />}</SecretsGate>
         )}

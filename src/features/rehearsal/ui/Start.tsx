@@ -5,6 +5,9 @@ import { asProject } from './state/kinds.ts';
 import { Icon } from '../../../ui/controls/icons.tsx';
 import { useRehearsal } from './context.ts';
 import { OpenButton } from './OpenButton.tsx';
+import * as conversionCss from './conversion.module.css';
+import * as formsCss from '../../../ui/controls/forms.module.css';
+import * as css from './parts.module.css';
 
 /** What the page shows before it has any file: the ways in, and what follows. */
 export function Start(): JSX.Element {
@@ -19,23 +22,23 @@ export function Start(): JSX.Element {
     setTimeout(() => document.querySelector<HTMLElement>('#input-tab > :not([hidden]) .cm-content')?.focus(), 100);
   };
   return (
-    <div class="start">
-      <div class="drop-area">
+    <div class={conversionCss.start}>
+      <div class={conversionCss.dropArea}>
         <Icon name="folder" size={32} />
         <h2>{s.title}</h2>
         <p>{s.about}</p>
-        <div class="row wrapping">
+        <div class={`row ${formsCss.wrapping}`}>
           <OpenButton kind="folder" class="btn primary" label={s.folder} />
           <OpenButton kind="files" class="btn" label={s.files} />
         </div>
-        <p class="row wrapping">
-          <button type="button" class="line-link" onClick={() => paste(true)}>
+        <p class={`row ${formsCss.wrapping}`}>
+          <button type="button" class={css.lineLink} onClick={() => paste(true)}>
             {s.pasteProject}
           </button>
-          <button type="button" class="line-link" onClick={() => paste(false)}>
+          <button type="button" class={css.lineLink} onClick={() => paste(false)}>
             {s.pasteStack}
           </button>
-          <button type="button" class="line-link" onClick={() => session.load(exampleDrafts.compose)}>
+          <button type="button" class={css.lineLink} onClick={() => session.load(exampleDrafts.compose)}>
             {s.example}
           </button>
         </p>

@@ -6,6 +6,8 @@ import { fill } from '../../../ui/words/index.ts';
 import { RichText } from '../../../ui/controls/RichText.tsx';
 import { useRehearsal } from './context.ts';
 import { Snippet } from './parts.tsx';
+import * as css from './input-pane.module.css';
+import * as segmentedCss from '../../../ui/controls/segmented.module.css';
 
 const sizes = [1, 2, 3, 5, 7];
 /** In characters. A field with more text than this makes the page slow. */
@@ -16,7 +18,7 @@ export function SwarmTab(): JSX.Element {
   const { session, w } = useRehearsal();
   const { swarm, target } = session.draft.value;
   return (
-    <div class="form">
+    <div class={css.form}>
       <Settings />
       {target === 'imported' ? <Description /> : swarm !== '' && <p>{w.swarm.unused}</p>}
     </div>
@@ -28,10 +30,10 @@ function Settings(): JSX.Element {
   const { target, nodes, name, fileName, prune, engine, compose, conversion } = session.draft.value;
   const converted = conversion?.result.ok ? conversion.result.name : compose?.directory;
   return (
-    <div class="settings">
+    <div class={css.settings}>
       <div class="row">
         <span id="target-label">{w.target}</span>
-        <div class="seg" role="group" aria-labelledby="target-label">
+        <div class={segmentedCss.seg} role="group" aria-labelledby="target-label">
           {(['empty', 'imported'] as const).map((each) => (
             <button
               type="button"
@@ -60,7 +62,7 @@ function Settings(): JSX.Element {
       </div>
       <div class="row">
         <span id="engine-label">{w.engine}</span>
-        <div class="seg" role="group" aria-labelledby="engine-label">
+        <div class={segmentedCss.seg} role="group" aria-labelledby="engine-label">
           {([29, 28] as const).map((each) => (
             <button
               type="button"
@@ -86,7 +88,7 @@ function Settings(): JSX.Element {
           autocomplete="off"
           onInput={({ currentTarget }) => session.edit({ name: currentTarget.value })}
         />
-        <label class="prune" title={w.pruneHint}>
+        <label class={css.prune} title={w.pruneHint}>
           <input type="checkbox" checked={prune} onChange={() => session.edit({ prune: !prune })} />
           <span class="mono">--prune</span>
           <span class="vh">{w.pruneHint}</span>

@@ -8,6 +8,7 @@ import { RichText } from '../../../ui/controls/RichText.tsx';
 import { useRehearsal } from './context.ts';
 import { LineLink } from './parts.tsx';
 import { placeholder } from './state/without-passwords.ts';
+import * as css from './input-pane.module.css';
 
 /** The values of the variables that the files use. */
 export function VariablesTab(): JSX.Element {
@@ -17,15 +18,15 @@ export function VariablesTab(): JSX.Element {
   const [pasted, setPasted] = useState<string>();
   if (used.length === 0)
     return (
-      <p class="form mute">
+      <p class={`${css.form} mute`}>
         <span>
           <RichText text={isProject ? w.project.noVariables : w.variables.none} />
         </span>
       </p>
     );
   return (
-    <div class="form">
-      <table class="variables">
+    <div class={css.form}>
+      <table class={css.variables}>
         <thead>
           <tr>
             <th>{w.variables.name}</th>
@@ -82,7 +83,7 @@ function Variable({ name, line }: UsedVariable): JSX.Element {
         <span class="row">
           {/* Browsers would offer to save the value of a password field. */}
           <input
-            class={isShown || !value || value.includes(placeholder) ? 'mono' : 'mono masked'}
+            class={isShown || !value || value.includes(placeholder) ? 'mono' : `mono ${css.masked}`}
             aria-label={name}
             placeholder={value === undefined ? w.variables.unset : ''}
             value={value ?? ''}

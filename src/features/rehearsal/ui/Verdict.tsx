@@ -15,6 +15,9 @@ import { AddFile } from './conversion/Conversion.tsx';
 import { Download, DownloadKey } from './conversion/Download.tsx';
 import { ExportButton } from './ExportButton.tsx';
 import { OpenButton } from './OpenButton.tsx';
+import * as badgeCss from '../../../ui/controls/badge.module.css';
+import * as formsCss from '../../../ui/controls/forms.module.css';
+import * as css from './rehearsal-report.module.css';
 
 const signs = { passes: 'check', warns: 'faults', fails: 'cross', unchecked: 'faults', asks: 'flag' } as const;
 
@@ -95,8 +98,8 @@ export function Verdict({ report }: { report: Report | undefined }): JSX.Element
   const { status, progress } = session.attempt.value ?? {};
   const isRunning = status === 'running' || (session.converting.value === 'running' && !outcome);
   return (
-    <div class="overall" data-outcome={outcome}>
-      <span class="sign">
+    <div class={css.overall} data-outcome={outcome}>
+      <span class={css.sign}>
         <Icon name={outcome ? signs[outcome] : isRunning ? 'play' : 'circle'} size={20} />
       </span>
       <div>
@@ -118,7 +121,7 @@ function NextSteps({ report, isReady }: { report: Report | undefined; isReady: b
   const converted = finishedConversion(draft);
   const { missingFiles = [], changes = [] } = report?.rehearsal ?? {};
   return (
-    <div class="row wrapping next-steps">
+    <div class={`row ${formsCss.wrapping} ${css.nextSteps}`}>
       {missingInput(draft) === 'folder' && (
         <OpenButton kind="folder" class="btn primary" label={w.project.start.folder} />
       )}
@@ -153,11 +156,11 @@ function Guesses({ rehearsal: { guesses = [], verdict } }: { rehearsal: Rehearsa
   const { locale } = useRehearsal();
   if (guesses.length === 0) return null;
   return (
-    <details class="guesses" open={verdict.outcome === 'passes'}>
+    <details class={css.guesses} open={verdict.outcome === 'passes'}>
       <summary>
         <Icon name="next" size={12} />
         <h3>{reportWords[locale].guesses}</h3>
-        <span class="badge">{guesses.length}</span>
+        <span class={badgeCss.badge}>{guesses.length}</span>
       </summary>
       <ul>
         {guesses.map((guess) => (

@@ -4,6 +4,7 @@ import { Outliner } from '../model/report/outline.ts';
 import { findingOfTrial, groupsOf } from './state/findings.ts';
 import { useRehearsal } from './context.ts';
 import { Folded, Pin, ServiceName } from './parts.tsx';
+import * as css from './rehearsal-report.module.css';
 
 /** The trials behind the table's columns. */
 const trials = ['exits', 'silent', 'node', 'registry'];
@@ -16,11 +17,11 @@ export function WhatIf({ rehearsal }: { rehearsal: Rehearsal }): JSX.Element | n
   const groups = groupsOf(rehearsal);
   const result = (service: string, trial: string, text: string): JSX.Element => {
     const listed = findingOfTrial(groups, service, trial);
-    if (!listed) return <span class="outcome">{text}</span>;
+    if (!listed) return <span class={css.outcome}>{text}</span>;
     return (
       <button
         type="button"
-        class="outcome"
+        class={css.outcome}
         aria-current={session.selected.value === listed.index ? 'true' : undefined}
         onClick={() => session.showFinding(listed.index)}
       >
@@ -30,7 +31,7 @@ export function WhatIf({ rehearsal }: { rehearsal: Rehearsal }): JSX.Element | n
   };
   return (
     <Folded title={title} about={w.whatIf}>
-      <table class="what-if">
+      <table class={css.whatIf}>
         <thead>
           <tr>
             {[title, ...columns.slice(1)].map((column) => (

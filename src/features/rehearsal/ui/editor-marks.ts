@@ -1,6 +1,7 @@
 import { RangeSet, StateEffect, StateField, type Extension } from '@codemirror/state';
 import { Decoration, EditorView, gutter, GutterMarker, type DecorationSet } from '@codemirror/view';
 import type { LineMark, ListedFinding } from './state/findings.ts';
+import * as css from './parts.module.css';
 
 /* Shows a report in the editor: pins in a gutter, a bar beside changed lines, and the selected finding's line. */
 
@@ -17,7 +18,8 @@ class PinMarker extends GutterMarker {
   override toDOM(): Node {
     const { finding, number } = this.findings[0]!;
     const pin = document.createElement('span');
-    pin.className = number === undefined ? 'risk-mark' : `number ${finding.severity}`;
+    pin.className =
+      number === undefined ? css.riskMark : `${css.number} ${finding.severity === 'warning' ? css.warning : ''}`;
     pin.textContent = String(number ?? '');
     pin.title = this.#title;
     return pin;

@@ -7,6 +7,10 @@ import { fill, lookUp } from '../../../ui/words/index.ts';
 import { copyText } from '../../../ui/controls/clipboard.ts';
 import { Icon } from '../../../ui/controls/icons.tsx';
 import { useRehearsal } from './context.ts';
+import * as badgeCss from '../../../ui/controls/badge.module.css';
+import * as boxCss from '../../../ui/controls/box.module.css';
+import * as css from './parts.module.css';
+import * as rehearsalReportCss from './rehearsal-report.module.css';
 
 /* Small pieces that several parts of the page use. */
 
@@ -24,7 +28,7 @@ export function colorsOf(changes: readonly ServiceChange[], service: string): Re
 
 export function ServiceName({ changes, service }: { changes: readonly ServiceChange[]; service: string }): JSX.Element {
   return (
-    <span class="service-name" style={colorsOf(changes, service)}>
+    <span class={rehearsalReportCss.serviceName} style={colorsOf(changes, service)}>
       {service}
     </span>
   );
@@ -35,7 +39,11 @@ export function Pin({ finding, number }: ListedFinding): JSX.Element {
   const { w } = useRehearsal();
   const label = fill(w.severities[finding.severity], { n: number ?? '' }).trim();
   return (
-    <span class={number === undefined ? 'risk-mark' : `number ${finding.severity}`} role="img" aria-label={label}>
+    <span
+      class={number === undefined ? css.riskMark : `${css.number} ${finding.severity === 'warning' ? css.warning : ''}`}
+      role="img"
+      aria-label={label}
+    >
       {number}
     </span>
   );
@@ -44,7 +52,7 @@ export function Pin({ finding, number }: ListedFinding): JSX.Element {
 export function LineLink({ line }: { line: number }): JSX.Element {
   const { session, w } = useRehearsal();
   return (
-    <button type="button" class="line-link" onClick={() => session.showLine(line)}>
+    <button type="button" class={css.lineLink} onClick={() => session.showLine(line)}>
       {fill(w.line, { n: line })}
     </button>
   );
@@ -77,7 +85,7 @@ export function Snippet({ text }: { text: string }): JSX.Element {
   const { w } = useRehearsal();
   const [isCopied, setCopied] = useState(false);
   return (
-    <div class="snippet">
+    <div class={css.snippet}>
       <pre>{text}</pre>
       <button type="button" class="btn s quiet" onClick={() => void copyText(text).then(setCopied)}>
         <Icon name={isCopied ? 'check' : 'copy'} size={14} />
@@ -97,11 +105,11 @@ export function Folded(props: {
 }): JSX.Element {
   const { title, count, about, onToggle, children } = props;
   return (
-    <details class="box" onToggle={onToggle}>
+    <details class={boxCss.box} onToggle={onToggle}>
       <summary>
         <Icon name="next" size={14} />
         <h3>{title}</h3>
-        {count !== undefined && <span class="badge">{count}</span>}
+        {count !== undefined && <span class={badgeCss.badge}>{count}</span>}
         <span class="clip mute hide-s">{about}</span>
       </summary>
       {children}

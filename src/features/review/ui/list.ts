@@ -2,6 +2,7 @@ import { currentAgenda, watchAgenda, type ListedTask, type ScheduledTask } from 
 import { fill, type Locale } from '../../../ui/words/index.ts';
 import { reviewWords } from '../words/index.ts';
 import { inDays, summaryOf } from './due-words.ts';
+import * as css from './review.module.css';
 
 /** Fills the lists of ReviewList.astro, and keeps them up to date. */
 export function startList(root: HTMLElement): void {
@@ -11,8 +12,8 @@ export function startList(root: HTMLElement): void {
   const rows = new Map([...root.querySelectorAll('li')].map((row) => [row.dataset['task'], row]));
   const rowOf = (task: ScheduledTask, isToday: boolean): HTMLElement => {
     const row = rows.get(task.lesson)!;
-    row.classList.toggle('done', task.isReviewedToday);
-    row.querySelector('.when')!.textContent = stateOf(task, isToday, locale);
+    row.classList.toggle(css.done, task.isReviewedToday);
+    row.querySelector(`.${css.when}`)!.textContent = stateOf(task, isToday, locale);
     return row;
   };
   let shown = '';

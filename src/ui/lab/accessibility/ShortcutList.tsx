@@ -2,6 +2,7 @@ import { useEffect, useRef } from 'preact/hooks';
 import type { JSX } from 'preact';
 import type { Messages } from '../../words/index.ts';
 import { useLab } from '../context.tsx';
+import * as topCss from '../../layout/top.module.css';
 
 /** The keys of each shortcut. A middle dot separates alternatives. */
 const shortcuts: readonly (readonly [keyof Messages['keyTable'], string])[] = [
@@ -40,7 +41,7 @@ export default function ShortcutList({ t }: { t: Messages }): JSX.Element {
   return (
     <dialog
       ref={dialog}
-      class="finder keys-list"
+      class={`${topCss.finder} ${topCss.keysList}`}
       aria-label={t.shortcuts}
       onClose={() => (layout.showShortcuts.value = false)}
     >

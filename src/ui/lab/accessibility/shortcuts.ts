@@ -3,15 +3,20 @@ import type { LabPage } from '../lab-page.ts';
 import { enterTerminal } from '../terminal/enter.ts';
 import { isBusy } from '../terminal/notices/advice.ts';
 import { isForwardKey, latinKey } from '../terminal/screen/terminal-keys.ts';
+import * as dockCss from '../../lesson/goal/dock.module.css';
+import * as machinesCss from '../map/machines.module.css';
+import * as terminalCss from '../terminal/terminal.module.css';
+import * as timeCss from '../time/time.module.css';
+import * as css from '../work.module.css';
 
 const places: Readonly<Record<string, readonly [view: 'text' | 'terminal' | 'map', selector: string]>> = {
   '1': ['text', '#text'],
-  '2': ['terminal', '.screen:not([hidden])'],
+  '2': ['terminal', `.${terminalCss.screen}:not([hidden])`],
   '3': ['map', '#map [data-target][tabindex="0"]'],
 };
 
 /** Where the focus is when people go on to type a command. On a button, its first space would press that again. */
-const besideTerminal = 'body, #text, :is(#text, .dock, .map, .time) *:not(dialog *, [popover] *)';
+const besideTerminal = `body, #text, :is(#text, .${dockCss.dock}, .${machinesCss.map}, .${timeCss.time}) *:not(dialog *, [popover] *)`;
 
 /** Whether a key that is pressed with Ctrl is a C that has nothing to copy. */
 const isInterrupt = (event: KeyboardEvent): boolean =>
@@ -65,7 +70,7 @@ export function startShortcuts(
       return;
     }
     const move = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
-    if (!move || !(from instanceof Element && from.closest('.lab'))) return;
+    if (!move || !(from instanceof Element && from.closest(`.${css.lab}`))) return;
     event.preventDefault();
     const { hosts } = lab;
     const at = hosts.findIndex(({ name }) => name === terminals.active);

@@ -1,9 +1,11 @@
 import { useLayoutEffect } from 'preact/hooks';
 import type { LabPage } from '../lab-page.ts';
+import * as skipLinksCss from '../../layout/skip-links.module.css';
+import * as terminalCss from '../terminal/terminal.module.css';
 
 const targets = [
   ['#text', 'text', '#text'],
-  ['#screens', 'terminal', '.screen:not([hidden])'],
+  ['#screens', 'terminal', `.${terminalCss.screen}:not([hidden])`],
   ['#map', 'map', '#map'],
 ] as const;
 
@@ -18,7 +20,7 @@ export function handleSkipLinks(page: Pick<LabPage, 'layout'> | undefined, until
       page?.layout.showView(view);
       document.querySelector<HTMLElement>(target)?.focus();
     };
-    const link = document.querySelector(`.skip a[href="${href}"]`);
+    const link = document.querySelector(`.${skipLinksCss.skip} a[href="${href}"]`);
     link?.toggleAttribute('hidden', !page && view !== 'text');
     link?.addEventListener('click', onClick, until);
   }

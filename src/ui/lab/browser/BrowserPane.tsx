@@ -11,6 +11,9 @@ import { publishedPages } from './published-pages.ts';
 import { useLab } from '../context.tsx';
 import { PageFrame } from './PageFrame.tsx';
 import PathList from './PathList.tsx';
+import * as badgeCss from '../../controls/badge.module.css';
+import * as css from './browser.module.css';
+import * as clusterTableCss from '../map/cluster-table.module.css';
 
 const manyTimes = 10;
 const requestsListed = 10;
@@ -32,11 +35,11 @@ export default function BrowserPane({ view, t }: { view: View; t: Messages }): J
     if (isLive) browser.preview(publishedPages(view));
   }, [isLive, browser, view]);
   return (
-    <div class="browser">
+    <div class={css.browser}>
       <AddressBar t={t} first={Object.values(view.hosts)[0]?.address ?? ''} />
-      <div class="parts">
-        <div class="window">
-          <div class="sheet">
+      <div class={css.parts}>
+        <div class={css.window}>
+          <div class={css.sheet}>
             {onNode ? (
               <NotANode t={t} instead={onNode} />
             ) : page.value?.fault ? (
@@ -47,10 +50,10 @@ export default function BrowserPane({ view, t }: { view: View; t: Messages }): J
               <p class="mute">{t.noPage}</p>
             )}
           </div>
-          <p class="statusline" role="status">
+          <p class={css.statusline} role="status">
             {pending.value > 0 ? (
               <>
-                <span class="badge info">{t.loading}</span>{' '}
+                <span class={`${badgeCss.badge} ${badgeCss.info}`}>{t.loading}</span>{' '}
                 <button type="button" class="btn s" onClick={() => browser.stop()}>
                   {t.stopLoading}
                 </button>
@@ -58,7 +61,9 @@ export default function BrowserPane({ view, t }: { view: View; t: Messages }): J
             ) : (
               page.value && (
                 <>
-                  <span class={`badge ${page.value.fault || (page.value.status ?? 0) >= 400 ? 'bad' : 'ok'}`}>
+                  <span
+                    class={`${badgeCss.badge} ${page.value.fault || (page.value.status ?? 0) >= 400 ? badgeCss.bad : badgeCss.ok}`}
+                  >
                     {page.value.status ?? t.noAnswer}
                   </span>{' '}
                   {isPreview.value ? previewNote : fill(t.tookMs, { n: Math.round(page.value.took / 1000) })}
@@ -90,7 +95,7 @@ function AddressBar({ t, first }: { t: Messages; first: string }): JSX.Element {
   };
   return (
     <form
-      class="bar"
+      class={css.bar}
       onSubmit={(event) => {
         event.preventDefault();
         go(1);
@@ -129,7 +134,7 @@ function AddressBar({ t, first }: { t: Messages; first: string }): JSX.Element {
 function Failure({ t, fault, at }: { t: Messages; fault: string; at: string | undefined }): JSX.Element {
   const { title, why } = lookUp(t.faults, fault) ?? { title: t.noAnswer, why: fault };
   return (
-    <div class="failure">
+    <div class={css.failure}>
       <h3>{title}</h3>
       <p>{why}</p>
       {at !== undefined && at !== 'browser' && (
@@ -146,12 +151,12 @@ function NotANode({ t, instead }: { t: Messages; instead: NodeAddress }): JSX.El
   const { browser } = useLab();
   const { url, port, isPublished } = instead;
   return (
-    <div class="failure">
+    <div class={css.failure}>
       <h3>{t.localhost.title}</h3>
       <p>{t.localhost.why}</p>
       <p>
         {isPublished ? t.localhost.published : fill(t.localhost.unpublished, { port })}{' '}
-        <button type="button" class="address mono" onClick={() => browser.visit(url)}>
+        <button type="button" class={`${css.address} mono`} onClick={() => browser.visit(url)}>
           {url}
         </button>
       </p>
@@ -175,7 +180,7 @@ function Answers(props: {
     <>
       <h3>{t.whoAnswered}</h3>
       {counts.size === 0 && <p class="faint">{t.nobodyYet}</p>}
-      <ul class="shares">
+      <ul class={css.shares}>
         {[...counts].sort().map(([name, n]) => (
           <li key={name}>
             <span class="mono clip">{name}</span>
@@ -185,7 +190,7 @@ function Answers(props: {
         ))}
       </ul>
       {rows.length > 0 && (
-        <table class="data-table">
+        <table class={clusterTableCss.dataTable}>
           <caption class="vh">{t.recentRequests}</caption>
           <thead>
             <tr>
@@ -198,7 +203,7 @@ function Answers(props: {
           </thead>
           <tbody>
             {rows.reverse().map(({ request, by }) => (
-              <tr key={request.id} class={request.id === shown?.id ? 'on' : undefined}>
+              <tr key={request.id} class={request.id === shown?.id ? css.on : undefined}>
                 <td>
                   <button
                     type="button"

@@ -3,16 +3,19 @@ import type { RequestView } from '../../../lab/index.ts';
 import type { PathStop } from './request-path.ts';
 import type { Messages } from '../../words/index.ts';
 import { WhyButton } from '../why/WhyButton.tsx';
+import * as css from './browser.module.css';
+import * as shapesCss from '../map/shapes/shapes.module.css';
+import * as whyCss from '../why/why.module.css';
 
 /** The stops of a request, as a numbered list. */
 export default function PathList(props: { request: RequestView; path: readonly PathStop[]; t: Messages }): JSX.Element {
   const { request, path, t } = props;
   return (
-    <div class="path-list">
-      <ol class="trace" aria-label={t.requestPath}>
+    <div class={whyCss.pathList}>
+      <ol class={css.trace} aria-label={t.requestPath}>
         {path.map((stop, n) => (
           <li key={n}>
-            <i class="pin" aria-hidden="true">
+            <i class={shapesCss.pin} aria-hidden="true">
               {n + 1}
             </i>
             <span>
@@ -26,7 +29,7 @@ export default function PathList(props: { request: RequestView; path: readonly P
         ))}
         {request.outcome !== 'answered' && (
           <li>
-            <b class="bad">{t.outcomes[request.outcome]}</b>
+            <b class={css.bad}>{t.outcomes[request.outcome]}</b>
           </li>
         )}
       </ol>

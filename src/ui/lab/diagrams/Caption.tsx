@@ -7,6 +7,9 @@ import { prefersStill } from '../motion.ts';
 import type { Subject } from '../why/subjects.ts';
 import { WhyButton } from '../why/WhyButton.tsx';
 import type { ShownDiagram } from './use-picture.ts';
+import * as badgeCss from '../../controls/badge.module.css';
+import * as css from './diagram.module.css';
+import * as shapesCss from '../map/shapes/shapes.module.css';
 
 interface Props {
   shown: ShownDiagram;
@@ -32,12 +35,12 @@ export function Caption({ shown, subject, time, lead, children }: Props): JSX.El
   const isListed = event !== undefined && prefersStill();
   return (
     <>
-      <p class="sentence">
-        {time !== undefined && <b class="badge info">{fill(w.earlier, { time })}</b>}
-        {isPlaying && <i class="pin">{step}</i>}
+      <p class={css.sentence}>
+        {time !== undefined && <b class={`${badgeCss.badge} ${badgeCss.info}`}>{fill(w.earlier, { time })}</b>}
+        {isPlaying && <i class={shapesCss.pin}>{step}</i>}
         <Label text={(isPlaying ? event.steps[step - 1] : picture?.sentence) ?? ''} />
         {picture?.earlier && !isPlaying && (
-          <small class="earlier">
+          <small class={shapesCss.earlier}>
             <Label text={picture.earlier} />
           </small>
         )}
@@ -46,7 +49,7 @@ export function Caption({ shown, subject, time, lead, children }: Props): JSX.El
       {event && !isListed && (
         <button
           type="button"
-          class="btn s quiet watch-again"
+          class={`btn s quiet ${css.watchAgain}`}
           title={w.againHelp}
           onClick={() => playback.play(event, 'slow')}
         >
@@ -57,10 +60,10 @@ export function Caption({ shown, subject, time, lead, children }: Props): JSX.El
       {subject && <WhyButton {...subject} />}
       {children}
       {isListed && (
-        <ol class="event-steps">
+        <ol class={css.eventSteps}>
           {event.steps.map((text, i) => (
             <li key={i}>
-              <i class="pin" aria-hidden="true">
+              <i class={shapesCss.pin} aria-hidden="true">
                 {i + 1}
               </i>
               <Label text={text} />

@@ -8,6 +8,8 @@ import type { Palette } from '../map/model/services.ts';
 import { scrollerOf, useFit } from './use-fit.ts';
 import { useFollow } from './use-follow.ts';
 import type { ShownDiagram } from './use-picture.ts';
+import * as css from './diagram.module.css';
+import './fit.module.css';
 
 interface Props {
   element: RefObject<HTMLDivElement>;
@@ -37,7 +39,7 @@ export function DiagramFrame({ element, shown, view, hosts, palette, topic, chil
   };
   return (
     <div
-      class="diagram"
+      class={css.diagram}
       ref={element}
       data-diagram={shown?.isComplete ? shown.name : undefined}
       data-past={shown?.isPast || undefined}
@@ -49,7 +51,7 @@ export function DiagramFrame({ element, shown, view, hosts, palette, topic, chil
         rows={shown?.hosts}
         step={shown?.step}
       />
-      <div class="diagram-caption">
+      <div class={css.diagramCaption}>
         {children}
         {hasMore && (
           <button

@@ -4,6 +4,7 @@ import { fill } from '../../words/index.ts';
 import { Icon } from '../../controls/icons.tsx';
 import { MoreMenu } from '../../controls/MoreMenu.tsx';
 import { useStage } from '../context.tsx';
+import * as css from './diagram.module.css';
 
 interface Props {
   chosen: DiagramName;
@@ -33,7 +34,7 @@ export function DiagramMenu({ chosen, onChoose, locked }: Props): JSX.Element {
           <button
             type="button"
             key={name}
-            class="btn quiet diagram-choice"
+            class={`btn quiet ${css.diagramChoice}`}
             aria-pressed={name === chosen}
             disabled={locked !== undefined}
             onClick={() => onChoose(name)}

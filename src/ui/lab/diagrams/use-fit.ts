@@ -1,7 +1,8 @@
 import type { RefObject } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import * as machinesCss from '../map/machines.module.css';
 
-/** What a picture gives up to fit, in this order. They're defined in fit.css. */
+/** What a picture gives up to fit, in this order. They're defined in fit.module.css. */
 const savings = ['short', 'inline', 'focused', 'essential', 'symbols'];
 
 /** In pixels. A wider picture is enlarged, rather than stretched. */
@@ -26,7 +27,7 @@ const overflowOf = (scroller: HTMLElement): number =>
  * gives up only what makes the picture smaller.
  */
 function shrink(diagram: HTMLElement, from: number): number {
-  const [map, scroller] = [diagram.querySelector<HTMLElement>('.map')!, scrollerOf(diagram)];
+  const [map, scroller] = [diagram.querySelector<HTMLElement>(`.${machinesCss.map}`)!, scrollerOf(diagram)];
   const forms = [
     ...[...zooms.filter((zoom) => zoom * naturalWidth <= scroller.offsetWidth), 1].map((zoom) => ({
       zoom,
@@ -61,7 +62,7 @@ function shrink(diagram: HTMLElement, from: number): number {
 /** Tries the smaller sizes of task that the present form has. That is usually enough, and costs a single layout. */
 function shrinkTasks(diagram: HTMLElement): boolean {
   const present = Number(diagram.style.getPropertyValue('--task'));
-  const { fit } = diagram.querySelector<HTMLElement>('.map')!.dataset;
+  const { fit } = diagram.querySelector<HTMLElement>(`.${machinesCss.map}`)!.dataset;
   return sizesFor(fit ?? '').some((size) => {
     if (size >= present) return false;
     diagram.style.setProperty('--task', String(size));
@@ -109,7 +110,8 @@ export function useFit(element: RefObject<HTMLElement>, topic: string | undefine
       frame = requestAnimationFrame(() => fit.current!());
     };
     const observer = new ResizeObserver(soon);
-    for (const each of [document.documentElement, scroller, scroller.querySelector('.map')!]) observer.observe(each);
+    for (const each of [document.documentElement, scroller, scroller.querySelector(`.${machinesCss.map}`)!])
+      observer.observe(each);
     scroller.addEventListener('scroll', soon);
     return () => {
       cancelAnimationFrame(frame);

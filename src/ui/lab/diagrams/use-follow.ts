@@ -3,16 +3,21 @@ import { useEffect, useRef } from 'preact/hooks';
 import { prefersStill } from '../motion.ts';
 import type { ShownDiagram } from './use-picture.ts';
 import { scrollerOf } from './use-fit.ts';
+import * as css from './diagram.module.css';
+import * as hostCss from '../map/host.module.css';
+import * as machinesCss from '../map/machines.module.css';
+import * as mapLayoutCss from '../map/map-layout.module.css';
+import * as workloadsCss from '../map/shapes/workloads.module.css';
 
 /** Milliseconds in which a diagram that has just appeared finds its layout. */
 const settleTime = 150;
 
 /** What a picture is about, the most telling first. */
 const subjects = [
-  '.cells > [data-marked]',
-  '.host:is(.down, .troubled)',
-  '.host:has(.cells > :not([data-dimmed], .vacant))',
-  '.hosts, .columns',
+  `.${workloadsCss.cells} > [data-marked]`,
+  `.${hostCss.host}:is(.${hostCss.down}, .${hostCss.troubled})`,
+  `.${hostCss.host}:has(.${workloadsCss.cells} > :not([data-dimmed], .${workloadsCss.vacant}))`,
+  `.${hostCss.hosts}, .${mapLayoutCss.columns}`,
 ];
 
 /**
@@ -40,7 +45,7 @@ export function useFollow(diagram: RefObject<HTMLElement>, shown: ShownDiagram |
       clearTimeout(timer);
       timer = setTimeout(follow, settleTime);
     });
-    for (const each of [scroller, element.querySelector('.map')!]) observer.observe(each);
+    for (const each of [scroller, element.querySelector(`.${machinesCss.map}`)!]) observer.observe(each);
     return () => {
       clearTimeout(timer);
       observer.disconnect();
@@ -53,7 +58,7 @@ function reveal(element: HTMLElement, target: Element): void {
   // `scrollIntoView` would also scroll the page around a frame.
   const { top, bottom } = target.getBoundingClientRect();
   const above = top - scroller.getBoundingClientRect().top;
-  const below = bottom - element.querySelector('.diagram-caption')!.getBoundingClientRect().top;
+  const below = bottom - element.querySelector(`.${css.diagramCaption}`)!.getBoundingClientRect().top;
   const margin = 6;
   const distance = above < 0 ? above - margin : below > 0 ? Math.min(below + margin, above) : 0;
   scroller.scrollBy({ top: distance, behavior: prefersStill() ? 'instant' : 'smooth' });

@@ -6,6 +6,7 @@ import { markFaults, startComposeLanguage } from './compose-language.ts';
 import { languageOf, monaco, pageTheme } from './monaco.ts';
 import { replacedBlanks } from './pasted-indent.ts';
 import type { TextEditorProps } from './text-editor.ts';
+import * as lazyCss from '../../controls/lazy.module.css';
 
 const options = (label: string): monaco.editor.IStandaloneEditorConstructionOptions => ({
   ariaLabel: label,
@@ -62,7 +63,7 @@ export default function CodeEditor({ file, label, t, onCheck }: TextEditorProps)
       language={languageOf(file.path)}
       theme={pageTheme}
       options={useMemo(() => options(label), [label])}
-      loading={<p class="none">{t.loading}</p>}
+      loading={<p class={lazyCss.none}>{t.loading}</p>}
       keepCurrentModel
       onChange={(text = '') => openText() && files.edit(text)}
       onMount={(made: monaco.editor.IStandaloneCodeEditor) => {

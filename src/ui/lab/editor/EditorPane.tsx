@@ -11,6 +11,9 @@ import { takeFiles } from './dropped-files.ts';
 import { yamlFault } from './yaml-fault.ts';
 import { FileList } from './FileList.tsx';
 import { isTouchDevice, type ShownFault } from './text-editor.ts';
+import * as browserCss from '../browser/browser.module.css';
+import * as terminalCss from '../terminal/terminal.module.css';
+import * as css from '../work.module.css';
 
 const shortcuts: readonly (readonly [keyof Messages['editorKeys'], string])[] = [
   ['suggest', 'Ctrl Space'],
@@ -50,7 +53,8 @@ export default function EditorPane({ hosts, t }: { hosts: readonly HostSpec[]; t
   const TextEditor = isLight ? LightEditor : CodeEditor;
   return (
     <div
-      class="editor"
+      class={browserCss.editor}
+      data-keeps-text
       onDragOverCapture={(event) => {
         if (event.dataTransfer?.types.includes('Files')) event.preventDefault();
       }}
@@ -63,7 +67,7 @@ export default function EditorPane({ hosts, t }: { hosts: readonly HostSpec[]; t
         void takeFiles(page, files).then(setDropProblem);
       }}
     >
-      <div class="bar">
+      <div class={browserCss.bar}>
         <FileChoice hosts={hosts} t={t} />
         <span class="grow" />
         <Status t={t} />
@@ -85,7 +89,7 @@ export default function EditorPane({ hosts, t }: { hosts: readonly HostSpec[]; t
         </button>
         <button
           type="button"
-          class="btn s icon quiet full-height"
+          class={`btn s icon quiet ${css.fullHeight}`}
           aria-label={t.fullHeight}
           title={t.fullHeight}
           aria-pressed={layout.expanded.value === 'map'}
@@ -94,10 +98,10 @@ export default function EditorPane({ hosts, t }: { hosts: readonly HostSpec[]; t
           <Icon name="expand" size={14} />
         </button>
       </div>
-      <p class="fault mono" role="status">
+      <p class={`${browserCss.fault} mono`} role="status">
         {dropProblem || reported?.message}
       </p>
-      <div class={file ? 'file-area open' : 'file-area'}>
+      <div class={file ? `${browserCss.fileArea} ${browserCss.open}` : browserCss.fileArea}>
         <FileList t={t} />
         {file ? (
           <TextEditor
@@ -108,11 +112,11 @@ export default function EditorPane({ hosts, t }: { hosts: readonly HostSpec[]; t
             t={t}
           />
         ) : (
-          <p class="empty mute">{t.noFile}</p>
+          <p class={`${browserCss.empty} mute`}>{t.noFile}</p>
         )}
       </div>
       {!isLight && (
-        <div class={checked ? 'termfoot wrong mono' : 'termfoot'}>
+        <div class={checked ? `${terminalCss.termfoot} ${browserCss.wrong} mono` : terminalCss.termfoot}>
           <span role="status">{checked && shownFault(checked)}</span>
           {!checked &&
             shortcuts.map(([name, keys]) => (
@@ -137,9 +141,9 @@ function Status({ t }: { t: Messages }): JSX.Element {
   return (
     <span class="faint">
       {editor.wasRefused.value ? (
-        <span class="bad">{t.savedElsewhere}</span>
+        <span class={browserCss.bad}>{t.savedElsewhere}</span>
       ) : editor.isOutdated ? (
-        <span class="bad">{t.changedOnHost}</span>
+        <span class={browserCss.bad}>{t.changedOnHost}</span>
       ) : editor.edits ? (
         t.notSaved
       ) : file && file.content === undefined ? (

@@ -2,6 +2,8 @@ import type { JSX } from 'preact';
 import type { Messages } from '../../words/index.ts';
 import { keyOf } from './editor.ts';
 import { useLab } from '../context.tsx';
+import * as badgeCss from '../../controls/badge.module.css';
+import * as browserCss from '../browser/browser.module.css';
 
 const nameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
 
@@ -21,14 +23,16 @@ export function FileList({ t }: { t: Messages }): JSX.Element {
     return (
       <li key={key}>
         <button type="button" aria-current={key === current ? 'true' : undefined} onClick={() => editor.open(on, file)}>
-          <span class="name">{label}</span>
-          {unsaved.value.has(key) && <span class="dot" role="img" aria-label={t.notSaved} title={t.notSaved} />}
+          <span class={browserCss.name}>{label}</span>
+          {unsaved.value.has(key) && (
+            <span class={badgeCss.dot} role="img" aria-label={t.notSaved} title={t.notSaved} />
+          )}
         </button>
       </li>
     );
   };
   return (
-    <nav class="files mono" aria-label={t.files}>
+    <nav class={`${browserCss.files} mono`} aria-label={t.files}>
       <p class="faint" title={`${host}:${path}`}>
         {path}
       </p>

@@ -3,6 +3,7 @@ import type { JSX } from 'preact';
 import { useLab } from '../context.tsx';
 import { createEditor, type Editor } from './codemirror.ts';
 import type { TextEditorProps } from './text-editor.ts';
+import * as browserCss from '../browser/browser.module.css';
 
 /** The editor for phones and tablets. */
 export default function LightEditor({ file, label, fault }: TextEditorProps): JSX.Element {
@@ -23,5 +24,5 @@ export default function LightEditor({ file, label, fault }: TextEditorProps): JS
     editor.current?.show(files.edits?.text ?? file.content ?? '', file.path);
     editor.current?.markLine(fault?.line);
   }, [files, file, hasEdits, label, fault?.line, fault?.message]);
-  return <div class="text" ref={place} />;
+  return <div class={browserCss.text} ref={place} />;
 }

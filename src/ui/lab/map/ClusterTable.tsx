@@ -18,6 +18,7 @@ import { WhyButton } from '../why/WhyButton.tsx';
 import { useLab } from '../context.tsx';
 import { withoutTaskErrors } from '../hidden-causes.ts';
 import { WhyPins } from '../why/WhyPins.tsx';
+import * as css from './cluster-table.module.css';
 
 /** The cluster as a table: the same rows as on the map, in the same order and the same words. */
 export default function ClusterTable(props: { view: View; palette: Palette; t: Messages }): JSX.Element {
@@ -27,10 +28,10 @@ export default function ClusterTable(props: { view: View; palette: Palette; t: M
   const services = viewsBySwarm(view).flatMap(({ swarm }) => Object.values(swarm?.services ?? {}));
   const waiting = viewsBySwarm(view).flatMap((each) => withoutNode(each, t));
   return (
-    <div class="cluster-table">
+    <div class={css.clusterTable}>
       <VisitorStrip {...{ view, palette, t }} />
       <QuorumStrip view={view} t={t} />
-      <table class="data-table">
+      <table class={css.dataTable}>
         <caption>{t.tableCaption}</caption>
         <thead>
           <tr>
@@ -44,7 +45,7 @@ export default function ClusterTable(props: { view: View; palette: Palette; t: M
         {waiting.length > 0 && <Group name="—" state={t.unassigned} tasks={waiting} view={view} t={t} />}
         {hostRows(view, t).map((row) => (
           <Group key={row.name} name={row.name} state={wordsOf(view, row, t)} tasks={row.tasks} view={view} t={t}>
-            <div class="controls">
+            <div class={css.controls}>
               <HostAction row={row} t={t} />
               <HostMenu row={row} t={t} />
               <WhyPins host={row.name} />
@@ -53,7 +54,7 @@ export default function ClusterTable(props: { view: View; palette: Palette; t: M
         ))}
       </table>
       {why.isOffered.value && (
-        <p class="table-services" data-control="why">
+        <p class={css.tableServices} data-control="why">
           {services.map(({ id, name }) => (
             <span key={id}>
               <b class="mono">{name}</b>

@@ -10,6 +10,7 @@ import { Commands } from './Commands.tsx';
 import { needsPluggingIn } from './model/faults.ts';
 import type { HostRow } from './model/hosts.ts';
 import { neededAction } from './needed-action.ts';
+import * as css from './host-tools.module.css';
 
 const HostTools = lazy(() => import('./HostTools.tsx'));
 
@@ -37,7 +38,7 @@ export function HostMenu({ row, t }: Props): JSX.Element | null {
       label={fill(t.moreActions, { host: name })}
       button={{ class: 'btn icon s quiet', content: <Icon name="down" size={12} /> }}
     >
-      <div class="faults">
+      <div class={css.faults}>
         <p class="row">
           <span class="mono grow">
             <b>{name}</b> {address}
@@ -49,7 +50,7 @@ export function HostMenu({ row, t }: Props): JSX.Element | null {
         {node && <Control kind="drain" {...{ row, t }} />}
         <Commands thing={{ kind: 'node', key: name }} />
         {capabilities.canInjectFaults && (
-          <div class="tools" data-control="tools" data-stays-open>
+          <div class={css.tools} data-control="tools" data-stays-open>
             <HostTools {...{ row, view, t }} />
           </div>
         )}

@@ -13,6 +13,10 @@ import { Shapes } from './shapes/Shapes.tsx';
 import { Nameplate } from './Nameplate.tsx';
 import { PastTask } from './shapes/PastTask.tsx';
 import { usePointer } from './use-pointer.ts';
+import * as bandsCss from './bands.module.css';
+import * as css from './host.module.css';
+import * as mapLayoutCss from './map-layout.module.css';
+import * as moreMenuCss from '../../controls/more-menu.module.css';
 
 interface Props {
   row: HostRow;
@@ -33,7 +37,7 @@ const troubleIcons = {
 
 /** Opens a host's actions, unless one of its controls was pressed, or some of its text selected. */
 function openMenu({ target, currentTarget }: TargetedMouseEvent<HTMLElement>): void {
-  const button = currentTarget.querySelector<HTMLElement>('.more-menu > button');
+  const button = currentTarget.querySelector<HTMLElement>(`.${moreMenuCss.moreMenu} > button`);
   const isPlain = !(target as Element).closest('button, a, [popover]') && !getSelection()?.toString();
   if (!isPlain || !button?.checkVisibility({ visibilityProperty: true })) return;
   button.focus({ preventScroll: true });
@@ -59,12 +63,12 @@ export function HostPanel({ row, picture, tiers, drawing: shared, opensFrame }: 
   const faults = faultWords(view, name, t, !picture?.drawsCuts);
   const state = stateOf(row);
   const kind = [
-    'host',
-    state?.glyph === 'down' && 'down',
-    !host.powered && 'off',
-    trouble && 'troubled',
-    (picture?.isDimmed || (isOutsider(row) && view.swarm)) && 'aside',
-    opensFrame && 'opens-frame',
+    css.host,
+    state?.glyph === 'down' && css.down,
+    !host.powered && css.off,
+    trouble && css.troubled,
+    (picture?.isDimmed || (isOutsider(row) && view.swarm)) && css.aside,
+    opensFrame && mapLayoutCss.opensFrame,
   ];
   const opensMenu = useRef(false);
   return (
@@ -79,32 +83,32 @@ export function HostPanel({ row, picture, tiers, drawing: shared, opensFrame }: 
       onPointerDown={() => (opensMenu.current = !document.querySelector(':popover-open'))}
       onClick={(event) => opensMenu.current && openMenu(event)}
     >
-      <div class="host-top">
+      <div class={css.hostTop}>
         <header role="none" {...usePointer({ kind: 'node', key: name })}>
           <Nameplate
             {...{ name, prefix }}
             crown={crown === 'none' ? undefined : crown}
             heading={targets.target(name)}
           />
-          <div class="host-state">
+          <div class={css.hostState}>
             {state && <Status {...state} />}
             <HostAction {...{ row, t }} />
           </div>
           <HostMenu row={row} t={t} />
         </header>
         {trouble && (
-          <p class="trouble" title={t[trouble]}>
+          <p class={css.trouble} title={t[trouble]}>
             <Icon name={troubleIcons[trouble]} size={13} />
             <span>{t[trouble]}</span>
           </p>
         )}
         <WhyPins host={name} />
       </div>
-      <div class="host-body" data-stores={shelf.some(({ is }) => is === 'store') || undefined}>
+      <div class={css.hostBody} data-stores={shelf.some(({ is }) => is === 'store') || undefined}>
         {tiers.map(({ id, band, isDimmed, isBare }, i) => (
           <div
             key={id ?? 'bay'}
-            class={`tier ${band ? `band ${band}${isBare ? ' bare' : ''}` : id ? 'doorstep' : 'bay'}`}
+            class={`${css.tier} ${band ? `${bandsCss.band} ${band === 'local' ? bandsCss.local : bandsCss.shared} ${isBare ? bandsCss.bare : ''}` : id ? bandsCss.doorstep : css.bay}`}
             data-anchor={id && tierAnchor(id, name)}
             data-dimmed={isDimmed || undefined}
             data-absent={picture?.lacks?.includes(id ?? '') || undefined}
@@ -113,11 +117,11 @@ export function HostPanel({ row, picture, tiers, drawing: shared, opensFrame }: 
             {!id && <PastTask {...{ row, drawing }} />}
           </div>
         ))}
-        <div class="tier shelf">
+        <div class={`${css.tier} ${css.shelf}`}>
           <Shapes shapes={shelf} drawing={drawing} />
         </div>
         {faults.length > 0 && (
-          <ul class="faulty" aria-label={fill(t.faultsOf, { host: name })}>
+          <ul class={css.faulty} aria-label={fill(t.faultsOf, { host: name })}>
             {faults.map((words) => (
               <li key={words}>
                 <Icon name="faults" size={12} />
@@ -127,7 +131,7 @@ export function HostPanel({ row, picture, tiers, drawing: shared, opensFrame }: 
           </ul>
         )}
       </div>
-      {isOutsider(row) && <p class={view.swarm ? 'outside' : 'vh'}>{outsiderWord(row, t)}</p>}
+      {isOutsider(row) && <p class={view.swarm ? css.outside : 'vh'}>{outsiderWord(row, t)}</p>}
     </section>
   );
 }

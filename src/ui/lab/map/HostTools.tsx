@@ -5,6 +5,7 @@ import { linkState, linkStates, type LinkState } from './model/faults.ts';
 import type { HostRow } from './model/hosts.ts';
 import { richText } from '../../controls/RichText.tsx';
 import { useLab } from '../context.tsx';
+import * as css from './host-tools.module.css';
 
 interface Props {
   row: HostRow;
@@ -33,7 +34,7 @@ export default function HostTools({ row: { name, host }, view, t }: Props): JSX.
         </button>
       ))}
       {peers.length > 0 && (
-        <fieldset class="cables" aria-describedby={`cables-of-${name}`}>
+        <fieldset class={css.cables} aria-describedby={`cables-of-${name}`}>
           <legend>{t.linksTitle}</legend>
           <p id={`cables-of-${name}`}>{hasUnknown ? richText(t.linksHidden) : t.linksAbout}</p>
           {peers.map((peer) => (
@@ -50,7 +51,7 @@ function LinkTools({ name, peer, view, t }: { name: string; peer: string; view: 
   const { faults, challenge } = useLab();
   const state = challenge?.isLinkKnown(name, peer) === false ? 'unknown' : linkState(view, name, peer);
   return (
-    <div class="link">
+    <div class={css.link}>
       <label>
         <span class="clip">{fill(t.linkPeer, { peer })}</span>
         <select

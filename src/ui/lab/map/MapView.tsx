@@ -18,6 +18,11 @@ import { DrillStrip } from './visitors/DrillStrip.tsx';
 import { VisitorPaths } from './visitors/VisitorPaths.tsx';
 import { VisitorStrip } from './visitors/VisitorStrip.tsx';
 import { Wires } from './wires/Wires.tsx';
+import * as denseMapCss from './dense/dense-map.module.css';
+import * as hostCss from './host.module.css';
+import * as machinesCss from './machines.module.css';
+import * as css from './map-layout.module.css';
+import * as shapesCss from './shapes/shapes.module.css';
 
 const DenseMap = lazy(() => import('./dense/DenseMap.tsx'));
 
@@ -58,7 +63,7 @@ export function MapView({ hosts, view, palette, t, step, ...given }: Props): JSX
     // The arrow keys move between the elements inside; the map itself takes no focus.
     // oxlint-disable-next-line jsx-a11y/no-static-element-interactions
     <div
-      class={isDense ? 'map many' : 'map'}
+      class={isDense ? `${machinesCss.map} ${denseMapCss.many}` : machinesCss.map}
       style={{ '--n': picture?.closeUp ? 1 : (picture?.columns?.length ?? count) }}
       // With `:has()` instead, the browser would restyle the whole map whenever a task or a dot comes or goes.
       data-banded={(picture?.tiers?.length ?? 1) > 1 || undefined}
@@ -96,14 +101,14 @@ function Drawn(props: {
   const { view, palette, t } = drawing;
   const across = (shapes: readonly Shape[], place: string): JSX.Element | false =>
     shapes.length > 0 && (
-      <div class={`across ${place}`}>
+      <div class={`${css.across} ${place}`}>
         <Shapes {...{ shapes, drawing }} />
       </div>
     );
   if (picture.chart)
     return (
       <>
-        {across(above, 'above')}
+        {across(above, css.above)}
         <LabChart chart={picture.chart} {...{ rows, drawing, t }} />
       </>
     );
@@ -114,22 +119,22 @@ function Drawn(props: {
   if (frames.length > 1) shown.sort((a, b) => frameOf(a) - frameOf(b));
   return (
     <>
-      {hasPaths && across(above, 'above')}
+      {hasPaths && across(above, css.above)}
       <VisitorStrip {...{ view, palette, t }} />
-      {!hasPaths && across(above, 'above')}
+      {!hasPaths && across(above, css.above)}
       {columns ? (
-        <div class="columns" data-graph={picture.isGraph} data-count={columns.length}>
+        <div class={css.columns} data-graph={picture.isGraph} data-count={columns.length}>
           {columns.map((shapes, i) => (
-            <div key={i} class="shape-column">
+            <div key={i} class={shapesCss.shapeColumn}>
               <Shapes {...{ shapes, drawing }} />
             </div>
           ))}
         </div>
       ) : (
-        <div class="yard">
+        <div class={css.yard}>
           {hasPaths && <VisitorPaths {...{ view, hosts: shown, t }} />}
           <div
-            class="hosts"
+            class={hostCss.hosts}
             data-broken={Boolean(picture.breaks?.length) || undefined}
             data-framed={frames.length || undefined}
             style={{
@@ -149,7 +154,7 @@ function Drawn(props: {
           </div>
         </div>
       )}
-      {across(below, 'below')}
+      {across(below, css.below)}
       <Wires picture={picture} step={step} />
     </>
   );

@@ -2,6 +2,7 @@ import type { JSX } from 'preact';
 import { Glyph } from '../../controls/status.tsx';
 import type { HostRow } from './model/hosts.ts';
 import { ShortName } from './ShortName.tsx';
+import * as css from './host.module.css';
 
 interface Props {
   name: string;
@@ -14,12 +15,12 @@ interface Props {
 /** The start of a host's header: its light, its name and its crown. */
 export const Nameplate = ({ name, prefix, crown, heading }: Props): JSX.Element => (
   <>
-    <i class="led" />
+    <i class={css.led} />
     <h3 aria-label={name} {...heading}>
       <ShortName name={name} prefix={prefix} />
     </h3>
     {crown && (
-      <span class={`role ${crown.glyph}`} title={crown.word}>
+      <span class={css.role} title={crown.word}>
         <Glyph name={crown.glyph} />
         <span class="vh">{crown.word}</span>
       </span>

@@ -6,6 +6,7 @@ import { Icon } from '../../controls/icons.tsx';
 import { useLiveLab } from '../context.tsx';
 import type { PublishedPort } from './model/published-ports.ts';
 import { PortLink } from './PortLink.tsx';
+import * as visitorsCss from './visitors/visitors.module.css';
 
 /** A service's published TCP ports, each with a button that sends visitors to it where the learner may do that. */
 export function ServicePorts(props: { ports: readonly PublishedPort[]; view: View; t: Messages }): JSX.Element {
@@ -26,7 +27,7 @@ export function ServicePorts(props: { ports: readonly PublishedPort[]; view: Vie
             {page?.capabilities.canSendVisitors && (
               <button
                 type="button"
-                class="btn quiet s send-visitors"
+                class={`btn quiet s ${visitorsCss.sendVisitors}`}
                 aria-label={label}
                 title={label}
                 onClick={() => page.lab.send({ type: 'visitors', manual: true, ...(!isVisited && { port }) })}

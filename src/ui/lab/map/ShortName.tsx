@@ -1,5 +1,6 @@
 import type { JSX } from 'preact';
 import { nameParts } from './model/names.ts';
+import * as css from './short-name.module.css';
 
 interface Props {
   name: string;
@@ -13,12 +14,12 @@ export function ShortName({ name, prefix = '', label }: Props): JSX.Element {
   const { stem, number } = nameParts(name, prefix);
   return (
     <span
-      class="short-name"
+      class={css.shortName}
       title={name}
       {...(label !== undefined && { role: 'img', 'aria-label': label })}
       style={{ '--all': name.length, '--prefix': prefix.length }}
     >
-      {prefix && <span class="prefix">{prefix}</span>}
+      {prefix && <span class={css.prefix}>{prefix}</span>}
       <span class="clip">{stem}</span>
       {number}
     </span>

@@ -3,6 +3,8 @@ import { Hex, Status, type GlyphName, type HexProps } from '../../controls/statu
 import type { HostRow } from './model/hosts.ts';
 import { sharedPrefixes } from './model/names.ts';
 import { Nameplate } from './Nameplate.tsx';
+import * as css from './host.module.css';
+import * as workloadsCss from './shapes/workloads.module.css';
 
 export interface StillHost {
   readonly name: string;
@@ -18,29 +20,29 @@ export interface StillHost {
 export function StillHosts({ hosts }: { hosts: readonly StillHost[] }): JSX.Element {
   const prefixes = sharedPrefixes(hosts.map(({ name }) => name));
   return (
-    <div class="hosts" style={{ '--longest': Math.max(...hosts.map(({ name }) => name.length)) }}>
+    <div class={css.hosts} style={{ '--longest': Math.max(...hosts.map(({ name }) => name.length)) }}>
       {hosts.map(({ name, crown, state, isOff, tasks = [], note }) => (
         <section
           key={name}
           role="group"
-          class={['host', isOff && 'off', state?.glyph === 'down' && 'down'].filter(Boolean).join(' ')}
+          class={[css.host, isOff && css.off, state?.glyph === 'down' && css.down].filter(Boolean).join(' ')}
           aria-label={name}
         >
-          <div class="host-top">
+          <div class={css.hostTop}>
             <header role="none">
               <Nameplate {...{ name, crown }} prefix={prefixes.get(name)} />
-              <div class="host-state">{state && <Status {...state} />}</div>
+              <div class={css.hostState}>{state && <Status {...state} />}</div>
             </header>
           </div>
-          <div class="host-body">
-            <div class="tier bay">
-              <ul class="cells">
+          <div class={css.hostBody}>
+            <div class={`${css.tier} ${css.bay}`}>
+              <ul class={workloadsCss.cells}>
                 {tasks.map((task, i) => (
-                  <li key={i} class="figure" title={`${task.name} ${task.word}`}>
+                  <li key={i} class={workloadsCss.figure} title={`${task.name} ${task.word}`}>
                     <Hex {...task} />
-                    <span class="who">
+                    <span class={workloadsCss.who}>
                       <b class="mono">{task.name}</b>
-                      <span class={task.look === 'new' ? 'vh' : 'word'}>{task.word}</span>
+                      <span class={task.look === 'new' ? 'vh' : workloadsCss.word}>{task.word}</span>
                     </span>
                   </li>
                 ))}

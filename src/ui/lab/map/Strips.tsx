@@ -9,6 +9,7 @@ import { groupWaiting, type TaskRow } from './model/tasks.ts';
 import type { Palette } from './model/services.ts';
 import { aboutHost, aboutTask } from '../why/subjects.ts';
 import { WhyButton } from '../why/WhyButton.tsx';
+import * as css from './map.module.css';
 
 /** A swarm that has lost its leader, or would lose it with the next manager: which of its managers are connected. */
 export function QuorumStrip({ view, t }: { view: View; t: Messages }): JSX.Element | null {
@@ -20,7 +21,7 @@ export function QuorumStrip({ view, t }: { view: View; t: Messages }): JSX.Eleme
   const rows = leaderless ? hostRows(view, t).filter(({ node, apart }) => node?.role === 'manager' && !apart) : [];
   const asked = rows.find(({ host }) => host.powered && host.engine === 'running') ?? rows[0];
   return (
-    <div class={leaderless ? 'strip leaderless' : 'strip at-limit'}>
+    <div class={leaderless ? `${css.strip} ${css.leaderless}` : `${css.strip} ${css.atLimit}`}>
       <b>
         {leaderless ? <Glyph name="failed" /> : <Icon name="faults" size={14} />}{' '}
         {leaderless ? t.noLeader : t.quorumAtLimit}
@@ -44,7 +45,7 @@ export function UnassignedTasks({
 }): JSX.Element | null {
   if (rows.length === 0) return null;
   return (
-    <div class="strip tray">
+    <div class={`${css.strip} ${css.tray}`}>
       <b>{t.unassigned}</b>
       {groupWaiting(rows).map((row) => (
         <span key={row.id} class="row">
@@ -56,7 +57,7 @@ export function UnassignedTasks({
         </span>
       ))}
       {[...new Set(rows.map(({ task }) => task?.error).filter(Boolean))].map((error) => (
-        <p key={error} class="why">
+        <p key={error} class={css.why}>
           {error}
         </p>
       ))}

@@ -1,4 +1,7 @@
 import { signal } from '@preact/signals';
+import * as chartCss from '../../charts/chart.module.css';
+import * as denseMapCss from './dense/dense-map.module.css';
+import * as css from './host.module.css';
 
 /** The map is one tab stop: the arrow keys move between hosts and tasks, Enter opens details, Esc closes them. */
 export interface KeyboardTargets {
@@ -39,7 +42,7 @@ export function createKeyboardTargets(first: string): KeyboardTargets {
 }
 
 function neighbour(map: HTMLElement, here: HTMLElement, key: string): HTMLElement | undefined {
-  const columns = [...map.querySelectorAll('.host, .tile, .chart-row')]
+  const columns = [...map.querySelectorAll(`.${css.host}, .${denseMapCss.tile}, .${chartCss.chartRow}`)]
     .map((host) => [...host.querySelectorAll<HTMLElement>('[data-target]')])
     .filter((targets) => targets.length > 0);
   const column = columns.findIndex((each) => each.includes(here));
@@ -47,8 +50,8 @@ function neighbour(map: HTMLElement, here: HTMLElement, key: string): HTMLElemen
   if (key === 'Home') return columns[column]?.[0];
   if (key === 'End') return columns[column]?.at(-1);
   // A chart's targets are in rows rather than columns, and so are those of hosts on a phone.
-  const [first, second] = map.querySelectorAll<HTMLElement>('.host');
-  const isInRow = here.closest('.chart-row') ?? (second && second.offsetLeft === first!.offsetLeft);
+  const [first, second] = map.querySelectorAll<HTMLElement>(`.${css.host}`);
+  const isInRow = here.closest(`.${chartCss.chartRow}`) ?? (second && second.offsetLeft === first!.offsetLeft);
   const move = isInRow ? moves[key]?.toReversed() : moves[key];
   if (!move) return undefined;
   const [across = 0, along = 0] = move;

@@ -8,6 +8,7 @@ import type { Thing } from '../map/model/things.ts';
 import { typeOn } from '../terminal/enter.ts';
 import { offersFor, type Offer } from './offers.ts';
 import { expectsRecall, withholdsDetails } from './withheld.ts';
+import * as css from './pointing.module.css';
 
 function type({ layout, commands, announcer, locale }: LabPage, { host, line }: Offer): void {
   layout.showTranscript.value = false;
@@ -29,7 +30,7 @@ export function ThingCommands({ thing }: { thing: Thing }): JSX.Element | null {
   const offers = offersFor(thing, view, active).filter(({ line }) => !isAskedFor(line));
   if (offers.length === 0) return null;
   return (
-    <div class="thing-commands" role="group" aria-label={w.commands}>
+    <div class={css.thingCommands} role="group" aria-label={w.commands}>
       <p aria-hidden="true">{w.commands}</p>
       {offers.map((offer) => (
         <button type="button" key={offer.purpose} onClick={() => type(page, offer)}>

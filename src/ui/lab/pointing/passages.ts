@@ -4,6 +4,11 @@ import type { Thing } from '../map/model/things.ts';
 import type { CommandMark } from './command-marks.ts';
 import { mentionsIn, type Knowledge, type Mention } from './mentions.ts';
 import type { Output } from './output.ts';
+import * as commandBlockCss from '../../lesson/text/command-block.module.css';
+import * as goalCss from '../../lesson/goal/goal.module.css';
+import * as proseCss from '../../lesson/text/prose.module.css';
+import * as terminalCss from '../terminal/terminal.module.css';
+import * as css from '../work.module.css';
 
 /* Finds things in the page's own elements: a lesson's inline code and sample outputs, and the transcript. */
 
@@ -12,9 +17,8 @@ export interface Spot extends Mention {
 }
 
 /** A question's names are left out, since the picture would show which option is right. */
-export const inText =
-  '#text :is(code:not(pre *, .cmd *), .out:not(.file, .listing) pre):not(.lab *, .ask *, [data-prediction] *)';
-export const inTranscript = '.transcript :is(pre, table)';
+export const inText = `#text :is(code:not(pre *, .${commandBlockCss.cmd} *), .${proseCss.out}:not(.${proseCss.file}, .${proseCss.listing}) pre):not(.${css.lab} *, .${goalCss.ask} *, [data-prediction] *)`;
+export const inTranscript = `.${terminalCss.transcript} :is(pre, table)`;
 
 /** @param start an offset in the element's text */
 function rangeIn(element: Element, start: number, end: number): Range {
@@ -66,7 +70,10 @@ export function spotsIn(
   const output = outputOf(element, page, marks);
   // The learner hasn't seen where a task that the text names has ended up.
   const hidesTasks = knowledge.isDiscreet && !element.matches(inTranscript);
-  const rows = element instanceof HTMLTableElement ? element.querySelectorAll('tr:not(:has(.row-error))') : undefined;
+  const rows =
+    element instanceof HTMLTableElement
+      ? element.querySelectorAll(`tr:not(:has(.${terminalCss.rowError}))`)
+      : undefined;
   let offset = 0;
   return output.lines.map((line, at) => {
     const lineStart = offset;

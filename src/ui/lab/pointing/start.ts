@@ -1,5 +1,6 @@
 import type { LabPage } from '../lab-page.ts';
 import { markCommands } from './command-marks.ts';
+import './pointing.module.css';
 
 /** Lets the terminals and the text point at the lab's things. The code for that is fetched after the first prompt. */
 export function startPointing(page: LabPage, until: AddEventListenerOptions): void {

@@ -6,12 +6,14 @@ import type { CommandMark } from './command-marks.ts';
 import type { Knowledge } from './mentions.ts';
 import { stopsAmong, type Surface } from './surface.ts';
 import { TerminalLines } from './terminal-lines.ts';
+import * as terminalCss from '../terminal/terminal.module.css';
+import * as typingCss from '../terminal/typing.module.css';
 
 const rowsOf = ({ element }: Terminal): HTMLElement[] => [
   ...element!.querySelectorAll<HTMLElement>('.xterm-rows > div'),
 ];
 
-/** Marks the rows that are about a thing, and underlines its names: see pointing.css. */
+/** Marks the rows that are about a thing, and underlines its names: see pointing.module.css. */
 function draw(terminal: Terminal, lines: TerminalLines | undefined, thing: Thing | undefined): void {
   const cell = cellWidth(terminal);
   for (const [i, element] of rowsOf(terminal).entries()) {
@@ -42,7 +44,9 @@ export function terminalSurface(
   /** Where the keyboard has got to. */
   let stop = { row: 0, index: 0 };
   return {
-    has: (element) => element.closest('.screen, .phone-input input') !== null && !layout.showTranscript.peek(),
+    has: (element) =>
+      element.closest(`.${terminalCss.screen}, .${typingCss.phoneInput} input`) !== null &&
+      !layout.showTranscript.peek(),
 
     at: (element, x, y) => {
       const terminal = shown();

@@ -4,8 +4,9 @@ import type { CommandMark } from './command-marks.ts';
 import type { Knowledge } from './mentions.ts';
 import { inText, inTranscript, spotsIn, type Spot } from './passages.ts';
 import { stopsAmong, type Surface } from './surface.ts';
+import * as css from '../work.module.css';
 
-/** As in pointing.css. */
+/** As in pointing.module.css. */
 const highlightName = 'pointed';
 
 function isInWindow(part: Element | Range): boolean {
@@ -32,8 +33,8 @@ export function textSurface(
   return {
     has: (element) =>
       part === 'text'
-        ? element.closest('#text') !== null && !element.closest('.lab')
-        : page.layout.showTranscript.peek() && element.closest('.lower') !== null,
+        ? element.closest('#text') !== null && !element.closest(`.${css.lab}`)
+        : page.layout.showTranscript.peek() && element.closest(`.${css.lower}`) !== null,
 
     at: (element, x, y) => {
       const passage = element.closest(selector);

@@ -18,6 +18,7 @@ import { startRecallTicks } from '../../lesson/recall/ticks.ts';
 import { keepAboveKeyboard } from '../keyboard-room.ts';
 import { connectSitePage, createSitePage } from './site-page.ts';
 import { showScreen } from '../terminal/screen/screens.ts';
+import * as terminalCss from '../terminal/terminal.module.css';
 
 /** A lesson, with its own store if it must not be saved in the browser. */
 type PageLesson = LoadedLesson & { readonly store?: LabStore };
@@ -42,7 +43,7 @@ export async function boot(): Promise<void> {
   const isRecorded = seed === undefined && files.length === 0 && startRecordings(page);
   void page.open({ isFirstVisit: page.lesson?.progress.isFirstVisit ?? false });
   connectSitePage(page);
-  const frame = document.querySelector<HTMLElement>('.screen')!;
+  const frame = document.querySelector<HTMLElement>(`.${terminalCss.screen}`)!;
   showScreen(page, frame);
   endStartWhenShown(page, frame, isRecorded);
   if (!page.lesson) return;

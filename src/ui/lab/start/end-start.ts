@@ -2,6 +2,7 @@ import { effect } from '@preact/signals';
 import type { LabPage } from '../lab-page.ts';
 import { mostPanels } from '../map/model/hosts.ts';
 import { startsWithSetUp } from './starts-with-set-up.ts';
+import * as terminalCss from '../terminal/terminal.module.css';
 
 /** Lets the page load its components and fonts: see `starting` in Head.astro. */
 export const endStart = (): void => document.documentElement.classList.remove('starting', 'picturing');
@@ -23,7 +24,7 @@ export function endStartWhenShown({ lab, lesson }: LabPage, frame: HTMLElement, 
     return endStartOnce(pane, () => pane.querySelector('[data-diagram]') !== null);
   }
   // A phone shows the text first.
-  if (isPrepared || frame.querySelector('.glass')?.clientHeight === 0) return endStart();
+  if (isPrepared || frame.querySelector(`.${terminalCss.glass}`)?.clientHeight === 0) return endStart();
   effect(() => {
     if (lab.phase.is === 'replaying' || lab.phase.is === 'failed') endStart();
   });

@@ -1,5 +1,6 @@
 import { Fragment, type JSX } from 'preact';
 import { errorHeading, isNameHeading, tableIn } from './output-table.ts';
+import * as css from './terminal.module.css';
 
 /**
  * A command's output in the transcript. Tables wrap within their columns. Their names stay in sight on a phone, and so
@@ -11,9 +12,9 @@ export function OutputText({ output }: { output: string }): JSX.Element {
   const error = headings.indexOf(errorHeading);
   const columns = [...headings.keys()].filter((i) => i !== error);
   const name = headings.findIndex(isNameHeading);
-  const classOf = (column: number): string | undefined => (column === name ? 'name' : undefined);
+  const classOf = (column: number): string | undefined => (column === name ? css.name : undefined);
   return (
-    <div class="wide">
+    <div class={css.wide}>
       <table>
         <thead>
           <tr>
@@ -27,7 +28,7 @@ export function OutputText({ output }: { output: string }): JSX.Element {
         <tbody>
           {rows.map((cells, row) => (
             <Fragment key={row}>
-              <tr class={cells[error] ? 'has-error' : undefined}>
+              <tr class={cells[error] ? css.hasError : undefined}>
                 {columns.map((i) => (
                   <td key={i} class={classOf(i)}>
                     {cells[i]}
@@ -37,7 +38,7 @@ export function OutputText({ output }: { output: string }): JSX.Element {
               {cells[error] && (
                 <tr>
                   <td colSpan={columns.length}>
-                    <p class="row-error">
+                    <p class={css.rowError}>
                       <b>{errorHeading}</b> {cells[error]}
                     </p>
                   </td>

@@ -8,6 +8,8 @@ import { fill, type Messages } from '../../words/index.ts';
 import { Icon } from '../../controls/icons.tsx';
 import { useLab } from '../context.tsx';
 import type { LabPage } from '../lab-page.ts';
+import * as terminalCss from './terminal.module.css';
+import * as css from './typing.module.css';
 
 const keys: Readonly<Record<string, string>> = { Tab: '\t', '↑': '\x1b[A', '↓': '\x1b[B' };
 const signs = { usual: ['|', '-', '/'], more: ['$', '(', ')', "'", ':', '=', '>', '~'] };
@@ -53,7 +55,7 @@ export function PhoneInput({ t, isKept = false }: Props): JSX.Element {
   useLayoutEffect(() => {
     const field = ref.current!;
     commands.field = {
-      isUsed: () => getComputedStyle(field.closest('.phone-input')!).display !== 'none',
+      isUsed: () => getComputedStyle(field.closest(`.${css.phoneInput}`)!).display !== 'none',
       read: () => field.value,
       write,
     };
@@ -89,9 +91,9 @@ export function PhoneInput({ t, isKept = false }: Props): JSX.Element {
     write(shell.end());
   };
   return (
-    <div class="phone-input needs-js">
+    <div class={`${css.phoneInput} needs-js`}>
       {longLine !== '' && (
-        <p class="long-line" aria-hidden="true">
+        <p class={css.longLine} aria-hidden="true">
           {longLine.split(/(\s+)/).map((word, i) => (i % 2 === 1 ? word : <span key={i}>{word}</span>))}
         </p>
       )}
@@ -101,7 +103,7 @@ export function PhoneInput({ t, isKept = false }: Props): JSX.Element {
           send();
         }}
       >
-        <span class="p mono" aria-hidden="true">
+        <span class={`${css.p} mono`} aria-hidden="true">
           #
         </span>
         <input
@@ -138,7 +140,7 @@ export function PhoneInput({ t, isKept = false }: Props): JSX.Element {
         </button>
       </form>
       {/* Keep the focus in the field, so that the on-screen keyboard stays open. */}
-      <div class="keys" role="toolbar" aria-label={t.keys} onPointerDown={(event) => event.preventDefault()}>
+      <div class={css.keys} role="toolbar" aria-label={t.keys} onPointerDown={(event) => event.preventDefault()}>
         {!showsMore && (
           <>
             {Object.entries(keys).map(([name, data]) => (
@@ -207,7 +209,7 @@ function takeTaps(field: HTMLInputElement, pointed: LabPage['stage']['pointed'])
   const listening = new AbortController();
   const isTap = (event: MouseEvent): boolean =>
     event.target instanceof Element &&
-    event.target.closest('.screen, .last-rows') !== null &&
+    event.target.closest(`.${terminalCss.screen}, .${terminalCss.lastRows}`) !== null &&
     field.checkVisibility() &&
     matchMedia('(pointer: coarse)').matches;
   // The terminal takes the focus at `mousedown`, and browsers open the keyboard at `click`.

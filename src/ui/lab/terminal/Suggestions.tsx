@@ -7,6 +7,8 @@ import type { Messages } from '../../words/index.ts';
 import { useLab } from '../context.tsx';
 import type { LabPage } from '../lab-page.ts';
 import { nextSuggestion, spentSuggestions, type Suggestion } from './next-suggestion.ts';
+import * as commandBlockCss from '../../lesson/text/command-block.module.css';
+import * as css from './phone-terminal.module.css';
 
 /**
  * On a phone, the commands that the step's text shows, above the input field; `command-buttons.ts` listens to their
@@ -34,7 +36,7 @@ export function Suggestions({ t }: { t: Messages }): JSX.Element | null {
   // It takes the place of the others, which are all for other hosts.
   if (join)
     return (
-      <div class="suggest only-s" role="group" aria-label={t.suggestions}>
+      <div class={`${css.suggest} only-s`} role="group" aria-label={t.suggestions}>
         <button type="button" class="btn s" data-run={join} data-host={terminals.active}>
           <span>
             {join
@@ -46,12 +48,12 @@ export function Suggestions({ t }: { t: Messages }): JSX.Element | null {
       </div>
     );
   return (
-    <div class="suggest only-s" role="group" aria-label={t.suggestions} ref={row}>
+    <div class={`${css.suggest} only-s`} role="group" aria-label={t.suggestions} ref={row}>
       {offered.map((i) => {
         const button = buttons[i]!;
         const { run, host } = button.dataset;
-        const block = button.closest('.cmd:not(.of-file)');
-        const place = block?.querySelector('.at')?.textContent;
+        const block = button.closest(`.${commandBlockCss.cmd}:not(.${commandBlockCss.ofFile})`);
+        const place = block?.querySelector(`.${commandBlockCss.at}`)?.textContent;
         const label = block?.querySelector('code')?.textContent ?? button.title;
         return (
           <button type="button" class="btn s" key={`${i} ${host} ${run}`} data-run={run} data-host={host}>

@@ -4,6 +4,7 @@ import { Icon, type IconName } from '../../controls/icons.tsx';
 import { savePreference } from '../../storage/preferences.ts';
 import type { Messages } from '../../words/index.ts';
 import { useLab } from '../context.tsx';
+import * as css from './terminal.module.css';
 
 const sizes = { min: 9, max: 24 };
 
@@ -36,7 +37,7 @@ export function TerminalOptions({ t, hasShortcuts }: Props): JSX.Element {
   );
   return (
     <>
-      <div class="menu-row" role="group" aria-label={t.textSize} data-stays-open>
+      <div class={css.menuRow} role="group" aria-label={t.textSize} data-stays-open>
         <span class="grow">{t.textSize}</span>
         {resize('minus', t.smaller, -1)}
         {resize('plus', t.larger, 1)}

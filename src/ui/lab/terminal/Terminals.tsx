@@ -21,6 +21,11 @@ import { Unanswered } from './notices/Unanswered.tsx';
 import { UndoNotice } from './notices/UndoNotice.tsx';
 import { VersionNotice } from './notices/VersionNotice.tsx';
 import { CommandWhy } from '../why/CommandWhy.tsx';
+import * as tabsCss from '../../controls/tabs.module.css';
+import * as css from './terminal.module.css';
+import * as workCss from '../work.module.css';
+import './phone-terminal.module.css';
+import '../small-lab.module.css';
 
 interface Props {
   t: Messages;
@@ -41,7 +46,7 @@ export function Terminals({ t, hasShortcuts = true, note, actions, menu, childre
   const pressed = useRef(false);
   useLayoutEffect(() => {
     // Until the next frame, the hidden terminal still has the focus.
-    const left = document.activeElement?.closest('.screen[hidden]');
+    const left = document.activeElement?.closest(`.${css.screen}[hidden]`);
     if (pressed.current) typeOn();
     else if (left === document.activeElement) shownFrame()?.focus();
     else if (left) enterTerminal();
@@ -52,9 +57,9 @@ export function Terminals({ t, hasShortcuts = true, note, actions, menu, childre
     typeOn();
   };
   return (
-    <section class="lower" aria-label={t.terminal}>
+    <section class={workCss.lower} data-terminal-theme="terminal" aria-label={t.terminal}>
       <h2 class="vh">{t.terminal}</h2>
-      <div class="tabs">
+      <div class={tabsCss.tabs}>
         <Tabs
           label={t.hostTerminals}
           menuLabel={t.allHosts}
@@ -68,7 +73,7 @@ export function Terminals({ t, hasShortcuts = true, note, actions, menu, childre
             else pressed.current = true;
           }}
         />
-        <span class="end needs-js">
+        <span class={`${tabsCss.end} needs-js`}>
           {note}
           <LeaveHint t={t} />
           <CommandWhy host={active} t={t} />
@@ -86,7 +91,12 @@ export function Terminals({ t, hasShortcuts = true, note, actions, menu, childre
           {actions}
         </span>
       </div>
-      <div class={lab.time.isPaused ? 'screens paused' : 'screens'} id="screens" role="tabpanel" aria-label={active}>
+      <div
+        class={lab.time.isPaused ? `${css.screens} ${css.paused}` : css.screens}
+        id="screens"
+        role="tabpanel"
+        aria-label={active}
+      >
         {opened.map((host) => (
           <ScreenView key={host} host={host} hidden={host !== active} t={t} />
         ))}
@@ -110,17 +120,20 @@ function Busy({ host, t }: { host: string; t: Messages }): JSX.Element | null {
   const { lab } = useLab();
   const { phase } = lab;
   const typed = useTypedAhead(host);
-  const keys = !lab.snapshot && <span class="keys">{typed}</span>;
+  const keys = !lab.snapshot && <span class={css.keys}>{typed}</span>;
   if (phase.is === 'preparing')
     return (
-      <p class="preparing">
+      <p class={css.preparing}>
         {t.preparing}
         {keys}
       </p>
     );
   if (phase.is !== 'replaying') return null;
   return (
-    <p class={lab.run?.origin === 'rewind' && typed === '' ? 'preparing rewinding' : 'preparing'} role="status">
+    <p
+      class={lab.run?.origin === 'rewind' && typed === '' ? `${css.preparing} ${css.rewinding}` : css.preparing}
+      role="status"
+    >
       {lab.run?.hasWork ? t.replaying : t.starting} <span aria-hidden="true">{replayProgress(lab)}</span>
       {keys}
     </p>
@@ -129,7 +142,7 @@ function Busy({ host, t }: { host: string; t: Messages }): JSX.Element | null {
 
 /** How to leave the terminal by keyboard. It keeps its room, and is visible while the focus is there. */
 const LeaveHint = ({ t }: { t: Messages }): JSX.Element => (
-  <span class="leave-hint">
+  <span class={css.leaveHint}>
     <kbd>Esc</kbd> {t.leave.then} <kbd>Tab</kbd> {t.leave.does}
   </span>
 );

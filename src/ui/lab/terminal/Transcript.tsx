@@ -3,6 +3,7 @@ import type { JSX } from 'preact';
 import { fill, type Messages } from '../../words/index.ts';
 import { useLab } from '../context.tsx';
 import { OutputText } from './OutputText.tsx';
+import * as css from './terminal.module.css';
 
 /** The commands that ran in the terminals, and all output. Screen readers read out new ones, also while it is hidden. */
 export function Transcript({ t }: { t: Messages }): JSX.Element {
@@ -22,7 +23,7 @@ export function Transcript({ t }: { t: Messages }): JSX.Element {
       // A new element, so that screen readers don't take the replayed commands for news.
       key={shown}
       ref={log}
-      class={shown ? 'transcript' : 'vh'}
+      class={shown ? css.transcript : 'vh'}
       role="log"
       aria-label={t.transcript}
       // The element scrolls, so the keyboard must reach it.

@@ -4,6 +4,7 @@ import type { Messages } from '../../words/index.ts';
 import { Icon, type IconName } from '../../controls/icons.tsx';
 import { typeOn } from './enter.ts';
 import type { Screen } from './screen/screen.ts';
+import * as css from './terminal.module.css';
 
 /** Buttons for a terminal that is scrolled away from its end: to the start of a long output, and back to the prompt. */
 export function Ways({ screen, t }: { screen: Screen; t: Messages }): JSX.Element {
@@ -22,7 +23,7 @@ export function Ways({ screen, t }: { screen: Screen; t: Messages }): JSX.Elemen
   const way = (icon: IconName, label: string, go: () => void): JSX.Element => (
     <button
       type="button"
-      class={`btn s way ${icon}`}
+      class={`btn s ${css.way} ${icon === 'up' ? css.up : css.down}`}
       onClick={() => {
         go();
         typeOn();

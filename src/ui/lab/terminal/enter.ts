@@ -1,5 +1,7 @@
+import * as css from './terminal.module.css';
+
 /** The frame of the terminal that is shown. */
-export const shownFrame = (): HTMLElement | null => document.querySelector('.screen:not([hidden])');
+export const shownFrame = (): HTMLElement | null => document.querySelector(`.${css.screen}:not([hidden])`);
 
 /** Gives the focus to the terminal that is shown. If it has no screen yet, screens.ts gives it the focus later. */
 export function enterTerminal(): void {

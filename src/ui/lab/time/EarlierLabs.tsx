@@ -6,6 +6,7 @@ import type { Messages } from '../../words/index.ts';
 import { timelineWords } from '../../words/sections/timeline.ts';
 import { useLab } from '../context.tsx';
 import { earlierInWords } from './earlier-lab-words.ts';
+import * as css from './time.module.css';
 
 /** The part of the time bar's menu that leads back to earlier labs. */
 export default function EarlierLabs(_: { t: Messages }): JSX.Element {
@@ -13,7 +14,7 @@ export default function EarlierLabs(_: { t: Messages }): JSX.Element {
   const { earlier: label, deleteLabs } = timelineWords[page.locale];
   return (
     <>
-      <div class="earlier" role="group" aria-label={label}>
+      <div class={css.earlier} role="group" aria-label={label}>
         <p aria-hidden="true">{label}</p>
         {page.timeline.earlierLabs.map((earlier) => (
           <button type="button" key={earlier.key} class="btn quiet" onClick={() => page.lab.switchTo(earlier)}>

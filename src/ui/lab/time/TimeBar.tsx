@@ -10,6 +10,9 @@ import { elapsed } from './elapsed.ts';
 import { timeUsedBy, type ShownTime } from './step-time.ts';
 import { SpeedButton, TimeMenu } from './TimeMenu.tsx';
 import { UndoButton } from './UndoButton.tsx';
+import * as moreMenuCss from '../../controls/more-menu.module.css';
+import * as smallToolbarCss from './small-toolbar.module.css';
+import * as css from './time.module.css';
 
 const Timeline = lazy(() => import('./Timeline.tsx'));
 
@@ -40,7 +43,8 @@ export function TimeBar({ t, onReset, neverRests = false, children }: Props): JS
   }, [time, mayRest]);
   const stopped = time.isPaused || (lab.isReady && lab.isStopped);
   const onKeyDown = (event: KeyboardEvent): void => {
-    if (event.target instanceof Element && event.target.closest('.more-menu, [popovertarget], dialog')) return;
+    if (event.target instanceof Element && event.target.closest(`.${moreMenuCss.moreMenu}, [popovertarget], dialog`))
+      return;
     if (event.key === '.') lab.step();
     else if (event.key === ' ') time.setPaused(!stopped);
     else return;
@@ -56,10 +60,10 @@ export function TimeBar({ t, onReset, neverRests = false, children }: Props): JS
   return (
     // Keys bubble up from the buttons inside; the bar itself takes no focus.
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
-    <div class="time" role="group" aria-label={t.time} data-shows={shown} onKeyDown={onKeyDown}>
+    <div class={css.time} role="group" aria-label={t.time} data-shows={shown} onKeyDown={onKeyDown}>
       <button
         type="button"
-        class={stopped ? 'btn s pause primary' : 'btn s pause quiet'}
+        class={stopped ? `btn s ${css.pause} primary` : `btn s ${css.pause} quiet`}
         data-control={stopped ? undefined : 'speed'}
         aria-label={pauseLabel}
         title={pauseLabel}
@@ -70,7 +74,7 @@ export function TimeBar({ t, onReset, neverRests = false, children }: Props): JS
       </button>
       <button
         type="button"
-        class="btn s quiet fast-forward"
+        class={`btn s quiet ${css.fastForward}`}
         data-control="fast-forward"
         aria-label={skipLabel}
         aria-pressed={time.isFastForwarding}
@@ -80,16 +84,16 @@ export function TimeBar({ t, onReset, neverRests = false, children }: Props): JS
         <Icon name={time.isFastForwarding ? 'stop' : 'skip'} />
         <span>{t.settleShort}</span>
       </button>
-      <span class="clock" data-control="speed">
+      <span class={css.clock} data-control="speed">
         <Elapsed />
       </span>
       <SpeedButton t={t} />
-      <div class="history">{used.current && <Timeline t={t} />}</div>
+      <div class={css.history}>{used.current && <Timeline t={t} />}</div>
       {used.current && <UndoButton t={t} />}
       <TimeMenu t={t} onReset={onReset ?? (() => lab.restart())}>
         <button
           type="button"
-          class="btn quiet show-time"
+          class={`btn quiet ${smallToolbarCss.showTime}`}
           data-control={shown === 'timeline' ? undefined : 'timeline'}
           aria-pressed={shown === 'timeline'}
           onClick={() => showTimeline(shown !== 'timeline')}

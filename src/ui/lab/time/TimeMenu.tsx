@@ -4,6 +4,9 @@ import { lazy } from '../../controls/lazy.tsx';
 import { fill, type Messages } from '../../words/index.ts';
 import { useLab } from '../context.tsx';
 import { LabMenu, labMenuId } from '../LabMenu.tsx';
+import * as segmentedCss from '../../controls/segmented.module.css';
+import * as terminalCss from '../terminal/terminal.module.css';
+import * as css from './time.module.css';
 
 const EarlierLabs = lazy(() => import('./EarlierLabs.tsx'));
 const speeds = [1, 10, 100, 1000];
@@ -40,7 +43,7 @@ export function SpeedButton({ t }: { t: Messages }): JSX.Element | null {
   if (speed === 1) return null;
   const label = fill(t.speedNow, { n: speed });
   return (
-    <button type="button" class="btn s speed" popovertarget={labMenuId} aria-label={label} title={label}>
+    <button type="button" class={`btn s ${css.speed}`} popovertarget={labMenuId} aria-label={label} title={label}>
       {speed}×
     </button>
   );
@@ -57,9 +60,9 @@ function SpeedChoice({ t }: { t: Messages }): JSX.Element {
     event.currentTarget.querySelectorAll<HTMLElement>('[role=radio]')[next]?.focus();
   };
   return (
-    <div class="menu-row" data-control={time.speed === 1 ? 'speed' : undefined}>
+    <div class={terminalCss.menuRow} data-control={time.speed === 1 ? 'speed' : undefined}>
       <span class="grow">{t.speed}</span>
-      <div class="seg" role="radiogroup" aria-label={t.speed} onKeyDown={onKeyDown}>
+      <div class={segmentedCss.seg} role="radiogroup" aria-label={t.speed} onKeyDown={onKeyDown}>
         {speeds.map((each) => (
           <button
             type="button"

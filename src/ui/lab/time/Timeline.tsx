@@ -11,6 +11,7 @@ import { fill, type Messages } from '../../words/index.ts';
 import { timelineWords } from '../../words/sections/timeline.ts';
 import { Icon, type IconName } from '../../controls/icons.tsx';
 import { Glyph } from '../../controls/status.tsx';
+import * as css from './timeline.module.css';
 
 const signs: Readonly<Record<TimelineMark['kind'], JSX.Element>> = {
   step: <Icon name="flag" size={12} />,
@@ -126,7 +127,7 @@ export default function Timeline({ t, steps }: Props): JSX.Element | null {
   return (
     <>
       <div
-        class="scrub"
+        class={css.scrub}
         data-control="timeline"
         role="slider"
         tabIndex={0}
@@ -153,17 +154,17 @@ export default function Timeline({ t, steps }: Props): JSX.Element | null {
         onPointerUp={(event) => go(timeAt(event))}
         onPointerLeave={() => setPointed(undefined)}
       >
-        <div ref={rail} class="rail">
-          <span class="past" style={{ width: percent(present) }} />
+        <div ref={rail} class={css.rail}>
+          <span class={css.past} style={{ width: percent(present) }} />
           {mergeMarks(marks, scale, markWidth / width).map((mark, i) => (
-            <span key={i} class="mk" data-kind={mark.kind} style={{ left: percent(mark.at) }}>
+            <span key={i} class={css.mk} data-kind={mark.kind} style={{ left: percent(mark.at) }}>
               {signOf(mark)}
             </span>
           ))}
-          <span class="knob" style={{ left: percent(present) }} />
+          <span class={css.knob} style={{ left: percent(present) }} />
         </div>
         {tip && (
-          <div class="tip" style={{ '--at': scale.place(shown!) }}>
+          <div class={css.tip} style={{ '--at': scale.place(shown!) }}>
             <b class="num">{elapsed(shown! - timeline.origin)}</b> <span>{tip.mark}</span>
             <p>{tip.then}</p>
             {isPast && pointed === undefined && !lab.isReadOnly && !lab.requests.isVisiting && (
@@ -177,7 +178,7 @@ export default function Timeline({ t, steps }: Props): JSX.Element | null {
       {/* It's always there: appearing would make the line shorter while the knob is being dragged. */}
       <button
         type="button"
-        class={isPast ? 'btn s to-now primary' : 'btn s to-now quiet'}
+        class={isPast ? `btn s ${css.toNow} primary` : `btn s ${css.toNow} quiet`}
         data-control="timeline"
         title={w.backToNow}
         aria-disabled={!isPast}

@@ -7,6 +7,7 @@ import { typeOn } from '../terminal/enter.ts';
 import { branchOf } from './branches.ts';
 import { earlierInWords } from './earlier-lab-words.ts';
 import { undo, undoInWords } from './moment-words.ts';
+import * as css from './time.module.css';
 
 function targetOf(page: LabPage): { what: string; undo: () => void } | undefined {
   const last = page.timeline.undoTarget();
@@ -27,7 +28,7 @@ export function UndoButton({ t }: { t: Messages }): JSX.Element {
   return (
     <button
       type="button"
-      class="btn quiet s undo"
+      class={`btn quiet s ${css.undo}`}
       aria-disabled={isOff}
       aria-label={label}
       title={label}
@@ -38,8 +39,8 @@ export function UndoButton({ t }: { t: Messages }): JSX.Element {
       }}
     >
       <Icon name="undo" />
-      <span class="word">{t.undo}</span>
-      <span class="what">{target?.what}</span>
+      <span class={css.word}>{t.undo}</span>
+      <span class={css.what}>{target?.what}</span>
     </button>
   );
 }

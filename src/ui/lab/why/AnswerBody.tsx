@@ -10,6 +10,8 @@ import { Counterfactuals, type TestClaim } from './Counterfactuals.tsx';
 import { EventChain, type ChainTimes } from './EventChain.tsx';
 import { lessonLink } from './lesson-links.ts';
 import { Sentence } from './Sentence.tsx';
+import * as clusterTableCss from '../map/cluster-table.module.css';
+import * as css from './why.module.css';
 
 /** A list of only such events would just repeat the answer. */
 const mereOutcomes =
@@ -27,7 +29,7 @@ export function NoAnswer(props: {
   const { locale } = useStage();
   const w = whyWords[locale];
   return (
-    <div class="why-body">
+    <div class={css.whyBody}>
       <p role="status">{state === 'pending' ? w.working : w.failed}</p>
       {state === 'pending' && <Progress locale={locale} label={w.working} share={share} />}
       {state === 'failed' && (
@@ -61,11 +63,11 @@ export function AnswerBody({ chain, explanation, times, test, tip, ownLesson, ch
   const body = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     // A screen reader then reads the question and the answer. A learner who is typing again isn't interrupted.
-    if (document.activeElement?.matches('.why-panel')) body.current!.focus({ preventScroll: true });
+    if (document.activeElement?.matches(`.${css.whyPanel}`)) body.current!.focus({ preventScroll: true });
   }, []);
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- It scrolls, so the keyboard must reach it.
-    <div class="why-body" ref={body} role="group" aria-labelledby="why-question why-answer" tabIndex={0}>
+    <div class={css.whyBody} ref={body} role="group" aria-labelledby="why-question why-answer" tabIndex={0}>
       <h2 id="why-question">
         <Sentence text={explanation.question} />
       </h2>
@@ -82,7 +84,7 @@ export function AnswerBody({ chain, explanation, times, test, tip, ownLesson, ch
       {table && <DecisionTable {...table} />}
       {children}
       {link && (
-        <p class="why-lesson">
+        <p class={css.whyLesson}>
           {w.lesson}{' '}
           <a href={link.href} target="_blank" rel="noopener noreferrer">
             {link.title ?? w.openLesson}
@@ -99,7 +101,7 @@ function DecisionTable({ title, columns, rows }: NonNullable<Explanation['table'
   return (
     <>
       <h3 id="why-table">{title}</h3>
-      <table class="data-table" aria-labelledby="why-table">
+      <table class={clusterTableCss.dataTable} aria-labelledby="why-table">
         <thead>
           <tr>
             {columns.map((column) => (

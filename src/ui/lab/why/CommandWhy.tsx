@@ -3,6 +3,7 @@ import type { Messages } from '../../words/index.ts';
 import { useLab } from '../context.tsx';
 import { commandSubject } from './command-trouble.ts';
 import { WhyButton } from './WhyButton.tsx';
+import * as css from './why.module.css';
 
 /** Offers Why? above a terminal whose last command failed or hangs, unless a diagram offers it. */
 export function CommandWhy({ host, t }: { host: string; t: Messages }): JSX.Element | null {
@@ -11,7 +12,7 @@ export function CommandWhy({ host, t }: { host: string; t: Messages }): JSX.Elem
   const subject = command && commandSubject(command, drawn.view);
   if (!subject) return null;
   return (
-    <span class="command-why" data-control="why">
+    <span class={css.commandWhy} data-control="why">
       <span class="hide-s">{t.why[subject.trouble]}</span> <WhyButton {...subject} />
     </span>
   );

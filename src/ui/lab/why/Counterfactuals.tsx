@@ -6,6 +6,7 @@ import { whyWords } from '../../words/sections/why.ts';
 import { useStage } from '../context.tsx';
 import { Progress } from '../../controls/Progress.tsx';
 import { Sentence } from './Sentence.tsx';
+import * as css from './why.module.css';
 
 /** Resolves to undefined if the test fails. */
 export type TestClaim = (claim: Claim) => Promise<readonly Counterfactual[] | undefined>;
@@ -36,7 +37,7 @@ export function Counterfactuals({
     setState((await test({ ...claim, blamed })) ?? 'failed');
   };
   return (
-    <div class="why-counterfactuals">
+    <div class={css.whyCounterfactuals}>
       <h3>{w.whatIf}</h3>
       {typeof state === 'string' ? (
         <>

@@ -9,6 +9,9 @@ import { useLab, useStage } from '../context.tsx';
 import { shortElapsed } from '../time/elapsed.ts';
 import { Sentence } from './Sentence.tsx';
 import type { Walk } from './use-walk.ts';
+import * as badgeCss from '../../controls/badge.module.css';
+import * as shapesCss from '../map/shapes/shapes.module.css';
+import * as css from './why.module.css';
 
 interface Props {
   events: Explanation['events'];
@@ -33,18 +36,18 @@ export function EventChain({ events, times }: Pick<Props, 'events'> & { times: C
   const w = whyWords[useStage().locale];
   const { start, origin, shown, goTo } = times;
   return (
-    <ol class="why-chain">
+    <ol class={css.whyChain}>
       {events.map(({ at, role, text, detail, quote }, i) => {
         const time = at < start ? w.earlier : shortElapsed(at - origin);
         return (
           <li key={i} data-role={role} aria-current={i === shown ? 'step' : undefined}>
-            <i class="pin" data-role={role} aria-hidden="true">
+            <i class={shapesCss.pin} data-role={role} aria-hidden="true">
               {i + 1}
             </i>
             <p>
               {role === 'suspect' && (
                 <>
-                  <span class="badge warn">{w.suspect}</span>{' '}
+                  <span class={`${badgeCss.badge} ${badgeCss.warn}`}>{w.suspect}</span>{' '}
                 </>
               )}
               <Sentence text={text} />
@@ -52,14 +55,14 @@ export function EventChain({ events, times }: Pick<Props, 'events'> & { times: C
             {at >= start && goTo ? (
               <button
                 type="button"
-                class="why-time"
+                class={css.whyTime}
                 aria-label={fill(w.goTo, { time, n: i + 1 })}
                 onClick={() => goTo(i)}
               >
                 {time}
               </button>
             ) : (
-              <span class="why-time">{time}</span>
+              <span class={css.whyTime}>{time}</span>
             )}
             {detail && (
               <small>
@@ -85,7 +88,7 @@ export function ReplayBar({ events, walk }: Props): JSX.Element {
     walk.leave();
   };
   return (
-    <div class="why-replay">
+    <div class={css.whyReplay}>
       <p role="status">
         {lab.requests.isVisiting ? (event && event.at < timeline.start ? w.tooEarly : w.past) : event && w.noRewind}
       </p>

@@ -12,6 +12,7 @@ import { ReplayBar } from './EventChain.tsx';
 import { StaleNotice } from './StaleNotice.tsx';
 import { useIllustration } from './use-illustration.ts';
 import { useWalk } from './use-walk.ts';
+import * as css from './why.module.css';
 
 /** The answer to the question that a lab was asked. */
 export function LabAnswer(): JSX.Element | null {
@@ -58,7 +59,7 @@ function Commands({ commands }: Pick<Explanation, 'commands'>): JSX.Element {
     event.stopPropagation();
     if (event.detail > 1) return;
     lab.requests.endVisit();
-    if (getComputedStyle(button.closest('.why-panel')!).position === 'fixed') why.close();
+    if (getComputedStyle(button.closest(`.${css.whyPanel}`)!).position === 'fixed') why.close();
     if (!(await lab.requests.arrived())) return;
     queue.add({ host: button.dataset['host']!, line: button.dataset['run']! });
     layout.revealTerminal();

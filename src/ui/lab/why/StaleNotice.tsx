@@ -4,6 +4,7 @@ import type { View } from '../../../lab/index.ts';
 import type { Fact, WhyQuestion } from '../../../lab/why/types.ts';
 import { whyWords } from '../../words/sections/why.ts';
 import { useLab } from '../context.tsx';
+import * as css from './why.module.css';
 
 /** What answers are about, without times and counters, which change by themselves. */
 const stateOf = (view: View | undefined, service: Fact | undefined): string =>
@@ -38,7 +39,7 @@ export function StaleNotice({
   // The drawn view only sets the pace. It may be older than the answer.
   if (!drawn.view || lab.requests.isVisiting || !lab.isReady || asked === stateOf(lab.run?.view, service)) return null;
   return (
-    <p class="why-stale">
+    <p class={css.whyStale}>
       {w.stale}
       <button type="button" class="btn s" onClick={() => void why.ask(question)}>
         {w.askAgain}

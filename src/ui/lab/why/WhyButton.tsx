@@ -4,6 +4,7 @@ import type { WhyQuestion } from '../../../lab/why/types.ts';
 import { fill } from '../../words/index.ts';
 import { useOptionalStage } from '../context.tsx';
 import type { Subject } from './subjects.ts';
+import * as css from './why.module.css';
 
 /** Finds a question's button again after the map has been redrawn. */
 export const keyOf = (question: WhyQuestion): string => Object.values(question).join(' ');
@@ -32,7 +33,7 @@ export function WhyButton({ question, name = '', isExpected = false, label }: Pr
   return (
     <button
       type="button"
-      class="ask-why"
+      class={css.askWhy}
       ref={button}
       data-control="why"
       data-why={keyOf(question)}

@@ -3,6 +3,7 @@ import { lazy } from '../../controls/lazy.tsx';
 import type { Messages } from '../../words/index.ts';
 import { loadWhy } from '../lazy-panes.ts';
 import type { ReplayWhy } from './replay-why.ts';
+import * as css from './why.module.css';
 
 const Answer = lazy<{ t: Messages; replay: ReplayWhy | undefined }>(loadWhy);
 
@@ -24,8 +25,8 @@ export function WhyPanel({ t, panel, onClose, replay }: Props): JSX.Element {
   };
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- Esc closes a dialog.
-    <div class="why-panel" role="dialog" aria-label={t.why.label} tabIndex={-1} ref={panel} onKeyDown={onKeyDown}>
-      <div class="why-top">
+    <div class={css.whyPanel} role="dialog" aria-label={t.why.label} tabIndex={-1} ref={panel} onKeyDown={onKeyDown}>
+      <div class={css.whyTop}>
         <b>{t.why.label}</b>
         <button type="button" class="btn s quiet" onClick={onClose}>
           {t.close}

@@ -1,5 +1,7 @@
 import type { JSX } from 'preact';
 import { useLiveLab } from '../context.tsx';
+import * as shapesCss from '../map/shapes/shapes.module.css';
+import * as css from './why.module.css';
 
 /** While the learner walks through an answer's events, the numbers of those that have happened on a host so far. */
 export function WhyPins({ host }: { host: string }): JSX.Element | null {
@@ -9,7 +11,7 @@ export function WhyPins({ host }: { host: string }): JSX.Element | null {
   if (typeof answer !== 'object' || shown === undefined) return null;
   const pins = answer.events.flatMap((event, i) =>
     event.host === host && i <= shown ? (
-      <i key={i} class="pin" data-role={event.role} data-shown={i === shown || undefined}>
+      <i key={i} class={shapesCss.pin} data-role={event.role} data-shown={i === shown || undefined}>
         {i + 1}
       </i>
     ) : (
@@ -17,7 +19,7 @@ export function WhyPins({ host }: { host: string }): JSX.Element | null {
     ),
   );
   return pins.length > 0 ? (
-    <span class="why-pins" aria-hidden="true">
+    <span class={css.whyPins} aria-hidden="true">
       {pins}
     </span>
   ) : null;

@@ -8,6 +8,9 @@ import { loadWhy } from '../lazy-panes.ts';
 import { useWarmUp } from './use-warm-up.ts';
 import { keyOf } from './WhyButton.tsx';
 import { WhyPanel } from './WhyPanel.tsx';
+import * as hostCss from '../map/host.module.css';
+import * as terminalCss from '../terminal/terminal.module.css';
+import './why-layout.module.css';
 
 /** The place of the Why? panel, inside `.lab`. */
 export function WhySlot({ t }: { t: Messages }): JSX.Element | null {
@@ -29,7 +32,7 @@ export function WhySlot({ t }: { t: Messages }): JSX.Element | null {
     asked.current = question;
     if (question) {
       // A sheet takes room from the map, which should go on showing the subject.
-      document.activeElement?.closest('.host')?.scrollIntoView({ block: 'nearest' });
+      document.activeElement?.closest(`.${hostCss.host}`)?.scrollIntoView({ block: 'nearest' });
       followInPage(panel.current!);
       return panel.current!.focus({ preventScroll: true });
     }
@@ -51,7 +54,7 @@ export function WhySlot({ t }: { t: Messages }): JSX.Element | null {
 
 /** Moves the focus to a question's button or, if that is gone, to the map or the terminal. */
 function focusSubject(question: WhyQuestion): HTMLElement | undefined {
-  const [map, terminal] = ['[data-target][tabindex="0"]', '.screen:not([hidden])'];
+  const [map, terminal] = ['[data-target][tabindex="0"]', `.${terminalCss.screen}:not([hidden])`];
   const target = [
     `[data-why="${CSS.escape(keyOf(question))}"]`,
     question.about === 'command' ? terminal : map,

@@ -1,6 +1,7 @@
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 import type { Explanation } from '../../../why/types.ts';
 import { useLab } from '../context.tsx';
+import * as css from './why.module.css';
 
 /** Milliseconds for which a replay stays at an event: to look at the map, and for each word to read. */
 const [lookingTime, wordTime] = [2500, 250];
@@ -43,7 +44,7 @@ export function useWalk(events: Explanation['events']): Walk {
 
   useEffect(() => {
     if (!event || !isReady) return undefined;
-    for (const each of document.querySelectorAll('.why-pins [data-shown], .why-chain [aria-current]'))
+    for (const each of document.querySelectorAll(`.${css.whyPins} [data-shown], .${css.whyChain} [aria-current]`))
       each.scrollIntoView({ block: 'nearest' });
     if (!isPlaying) return undefined;
     const next = (): unknown => (index + 1 < events.length ? (shownEvent.value = index + 1) : setPlaying(false));

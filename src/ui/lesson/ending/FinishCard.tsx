@@ -11,6 +11,7 @@ import { fill, type Locale } from '../../words/index.ts';
 import { finishWords } from '../../words/sections/finish.ts';
 import { goToStep } from '../steps/go-to-step.ts';
 import { milestoneOf, type Milestone } from './milestone.ts';
+import * as css from './finish.module.css';
 
 interface Props {
   locale: Locale;
@@ -71,11 +72,11 @@ function FinishCard({ locale, parts, challenges, hasOnCall }: Props): JSX.Elemen
     .slice(0, isLarge || isProject ? 0 : Math.max(0, shown.indexOf(id)))
     .find((each) => !done.has(each));
   return (
-    <div class={`finish-card ${isLarge ? 'large' : ''}`}>
-      <div class="hexagons" aria-hidden="true">
-        {isPrimer && <span class="done">0</span>}
+    <div class={`${css.finishCard} ${isLarge ? css.large : ''}`}>
+      <div class={css.hexagons} aria-hidden="true">
+        {isPrimer && <span class={css.done}>0</span>}
         {shown.map((each) => (
-          <span key={each} class={done.has(each) ? 'done' : undefined}>
+          <span key={each} class={done.has(each) ? css.done : undefined}>
             {all.indexOf(each) + 1}
           </span>
         ))}
@@ -133,7 +134,7 @@ function StepsLeft({ runner, locale }: { runner: LessonRunner; locale: Locale })
     goToStep(step);
   };
   return (
-    <div class="finish-card unfinished">
+    <div class={`${css.finishCard} unfinished`}>
       <h2>{finishWords[locale].titles.steps}</h2>
       <ul>
         {left.map(({ id, title }) => (

@@ -4,6 +4,7 @@ import { richText } from '../../controls/RichText.tsx';
 import type { LabPage } from '../../lab/lab-page.ts';
 import type { Messages } from '../../words/index.ts';
 import { checkRows, type CheckRow } from './check-rows.ts';
+import * as css from './goal.module.css';
 
 /** The checks of a step with their present results; none until the page has its lesson. */
 export function checksOf(page: LabPage | undefined, id: string, words: readonly string[] = []): CheckRow[] {
@@ -21,9 +22,9 @@ export function checksOf(page: LabPage | undefined, id: string, words: readonly 
 /** One line for each check, with the present state where it fails. */
 export function Checks({ rows, t }: { rows: readonly CheckRow[]; t: Messages }): JSX.Element {
   return (
-    <ul class="checks">
+    <ul class={css.checks}>
       {rows.map(({ words, isMet, now }, i) => (
-        <li key={i} class={isMet ? 'ok' : 'no'}>
+        <li key={i} class={isMet ? css.ok : css.no}>
           <Icon name={isMet ? 'check' : 'circle'} size={14} />
           <span>
             <span class="vh">{isMet ? t.checkMet : t.toDo} </span>

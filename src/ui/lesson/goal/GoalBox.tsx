@@ -8,6 +8,7 @@ import { richText } from '../../controls/RichText.tsx';
 import { island, LabContext } from '../../lab/context.tsx';
 import { QuestionBox } from './QuestionBox.tsx';
 import { Verdict } from './PredictionResult.tsx';
+import * as css from './goal.module.css';
 
 const Hints = lazy(() => import('./Hints.tsx'));
 
@@ -29,16 +30,16 @@ export function GoalBox({ locale, step, goal }: Props): JSX.Element {
   const levelAtLoad = useRef<number>();
   if (runner) levelAtLoad.current ??= level;
   const verdicts = own?.predictions && (
-    <div class="verdicts" aria-live="polite">
+    <div class={css.verdicts} aria-live="polite">
       {Object.entries(own.predictions).map(([id, question]) => (
         <Verdict key={id} {...{ step, id, question }} />
       ))}
     </div>
   );
-  if (goal === undefined) return <div class="goal">{verdicts}</div>;
+  if (goal === undefined) return <div class={css.goal}>{verdicts}</div>;
   return (
-    <section class={`goal ${isMet ? 'met' : ''}`} aria-label={t.goal}>
-      <div class="goal-text">
+    <section class={`${css.goal} ${isMet ? css.met : ''}`} aria-label={t.goal}>
+      <div class={css.goalText}>
         <header>
           <Icon name={isMet ? 'check' : 'flag'} size={14} />
           {isMet ? t.goalMet : t.goal}

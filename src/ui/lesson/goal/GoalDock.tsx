@@ -21,6 +21,7 @@ import { StepHelp } from './StepHelp.tsx';
 import { goBack, goForward } from '../steps/steps.ts';
 import { isNextClosed, useWayForward } from '../steps/way-forward.ts';
 import { SkippedNotice } from '../steps/SkippedNotice.tsx';
+import * as css from './dock.module.css';
 
 interface Props {
   locale: Locale;
@@ -68,25 +69,25 @@ export function GoalDock({ locale, checks, firstGoal, language }: Props): JSX.El
   const dock = useRef<HTMLElement>(null);
   useEffect(() => keepFocus(dock.current!), []);
   return (
-    <section ref={dock} class={`dock ${way && hasGoal ? 'met' : ''}`} aria-label={t.stepProgress}>
-      {problem && <p class="dock-note">{problem === 'full' ? t.storageFull : t.progressLost}</p>}
+    <section ref={dock} class={`${css.dock} ${way && hasGoal ? css.met : ''}`} aria-label={t.stepProgress}>
+      {problem && <p class={css.dockNote}>{problem === 'full' ? t.storageFull : t.progressLost}</p>}
       {runner && <SkippedNotice />}
-      <div class={`dock-bar ${status ? '' : 'with-goal'} ${canTest ? 'with-test' : ''}`}>
-        <div class="dock-text">
+      <div class={`${css.dockBar} ${status ? '' : css.withGoal} ${canTest ? css.withTest : ''}`}>
+        <div class={css.dockText}>
           <b>{status?.title ?? goal}</b>
           {isListed && <Checks rows={rows.map((row) => inBrief(row, row === failing))} t={t} />}
           <small>
             <span>{status ? status.detail : toDo && richText(toDo)}</span>
             {failing && !canTest && (!status || status.detail) && ' · '}
             {failing?.isQuestion && !isOpen ? (
-              <button type="button" class="link" onClick={showQuestion}>
+              <button type="button" class={css.link} onClick={showQuestion}>
                 {t.toQuestion}
               </button>
             ) : (
               failing && (
                 <button
                   type="button"
-                  class="link"
+                  class={css.link}
                   aria-expanded={isOpen}
                   onKeyDown={({ key }) => key === 'Escape' && setOpenAt(undefined)}
                   onClick={() => setOpenAt(isOpen ? undefined : step)}
@@ -112,7 +113,7 @@ export function GoalDock({ locale, checks, firstGoal, language }: Props): JSX.El
       </div>
       {isOpen && (
         // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- It may scroll, so the keyboard must reach it.
-        <div class="dock-checks" role="group" aria-label={t.checks} tabIndex={0}>
+        <div class={css.dockChecks} role="group" aria-label={t.checks} tabIndex={0}>
           <p>{goal}</p>
           <Checks rows={rows} t={t} />
         </div>

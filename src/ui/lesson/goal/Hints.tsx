@@ -13,6 +13,8 @@ import { HintText } from './HintText.tsx';
 import { CommandWords } from '../../controls/CommandWords.tsx';
 import { fileSavedBy } from '../../../lessons/model/file-command.ts';
 import { useLesson } from '../../lab/context.tsx';
+import * as css from './goal.module.css';
+import * as lessonTextCss from '../text/lesson-text.module.css';
 
 /** The opened hints, up to a level: 1 where to look, 2 the solution with blanks, 3 the solution. */
 export default function Hints(props: {
@@ -41,10 +43,10 @@ export default function Hints(props: {
     if (offersWhy && !offeredAtLoad.current) reveal(list.current!.lastElementChild as HTMLElement);
   }, [offersWhy]);
   return (
-    <ol ref={list} class="hints">
+    <ol ref={list} class={css.hints}>
       {opened.map((hint) => (
         <li key={hint.level}>
-          <span class="no" aria-hidden="true">
+          <span class={css.no} aria-hidden="true">
             {hint.level}
           </span>
           <HintBody hint={hint} host={firstHost(lesson)} locale={locale} />
@@ -52,7 +54,7 @@ export default function Hints(props: {
       ))}
       {offersWhy && (
         <li>
-          <span class="no" aria-hidden="true">
+          <span class={css.no} aria-hidden="true">
             ?
           </span>
           <p>{t.why.unlocked}</p>
@@ -63,7 +65,7 @@ export default function Hints(props: {
 }
 
 function shownCommands({ id }: Step): string[] {
-  const buttons = `[data-step="${CSS.escape(id)}"] [data-run]:not(:is(details, .hints, .afterwards) *)`;
+  const buttons = `[data-step="${CSS.escape(id)}"] [data-run]:not(:is(details, .${css.hints}, .${lessonTextCss.afterwards}) *)`;
   return [...document.querySelectorAll<HTMLElement>(buttons)].map(({ dataset }) => dataset['run']!);
 }
 
@@ -95,7 +97,7 @@ function HintBody({ hint, ...rest }: { hint: Hint; host: string; locale: Locale 
       </pre>
     );
   return (
-    <div class="opts">
+    <div class={css.opts}>
       <b>{t.solutionTitle}</b>
       {hint.onMap.map((action) => (
         <p key={action.en}>{action[locale]}</p>

@@ -1,6 +1,8 @@
 import type { JSX } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { richText } from '../../controls/RichText.tsx';
+import * as badgeCss from '../../controls/badge.module.css';
+import * as css from './goal.module.css';
 
 /** Answers as radio buttons. Words, not only colours, mark the chosen answer and whether it is right. */
 export function Options(props: {
@@ -17,7 +19,8 @@ export function Options(props: {
   onPick: (id: string) => void;
 }): JSX.Element {
   const { picked, grade, onPick } = props;
-  const tone = grade === undefined ? 'info' : grade ? 'ok' : 'bad';
+  const tone = grade === undefined ? '' : grade ? css.ok : css.bad;
+  const badge = grade === undefined ? badgeCss.info : grade ? badgeCss.ok : badgeCss.bad;
   const list = useRef<HTMLDivElement>(null);
   // On a slow connection, an answer can be chosen before this script runs. It is kept until the lesson has taken it.
   const early = useRef<string>();
@@ -29,9 +32,9 @@ export function Options(props: {
     else if (early.current !== undefined) onPick(early.current);
   }, [picked, onPick]);
   return (
-    <div ref={list} class="opts" role="radiogroup" aria-label={props.label}>
+    <div ref={list} class={css.opts} role="radiogroup" aria-label={props.label}>
       {props.options.map(({ id, text }) => (
-        <label key={id} class={`${picked === id ? `on ${tone}` : ''} ${props.marked === id ? 'answer' : ''}`}>
+        <label key={id} class={`${picked === id ? `${css.on} ${tone}` : ''} ${props.marked === id ? css.answer : ''}`}>
           <input
             class="vh"
             type="radio"
@@ -41,11 +44,11 @@ export function Options(props: {
             disabled={props.marked !== undefined}
             onChange={() => props.onPick(id)}
           />
-          <span class="rd" />
+          <span class={css.rd} />
           <span>{richText(text)}</span>
           <span class="row">
-            {picked === id && <span class={`badge ${tone}`}>{props.pickedWord}</span>}
-            {props.marked === id && <span class="badge ok">{props.markedWord}</span>}
+            {picked === id && <span class={`${badgeCss.badge} ${badge}`}>{props.pickedWord}</span>}
+            {props.marked === id && <span class={`${badgeCss.badge} ${badgeCss.ok}`}>{props.markedWord}</span>}
           </span>
         </label>
       ))}

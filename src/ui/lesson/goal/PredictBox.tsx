@@ -7,6 +7,9 @@ import { richText } from '../../controls/RichText.tsx';
 import { island, LabContext } from '../../lab/context.tsx';
 import { Options } from './Options.tsx';
 import { predictionState } from './prediction-state.ts';
+import * as boxCss from '../../controls/box.module.css';
+import * as css from './goal.module.css';
+import * as proseCss from '../text/prose.module.css';
 
 interface Props {
   locale: Locale;
@@ -21,17 +24,17 @@ export function PredictBox({ locale, step, id, question, options }: Props): JSX.
   const t = commonWords[locale];
   const page = useContext(LabContext);
   const { picked, isTested, answer } = predictionState(page, step, id);
-  const state = isTested ? '' : picked === undefined ? 'untested open' : 'untested';
+  const state = isTested ? '' : picked === undefined ? `${proseCss.untested} ${proseCss.open}` : proseCss.untested;
   return (
-    <section class={`box quiz ${state}`} data-prediction={`${step}/${id}`} aria-label={t.predict}>
+    <section class={`${boxCss.box} ${css.quiz} ${state}`} data-prediction={`${step}/${id}`} aria-label={t.predict}>
       <header>
         <Icon name="eye" />
         <span>{t.predict}</span>
         <span class="grow" />
-        <span class="aside">{answer === undefined && t.predictAnswer}</span>
+        <span class={boxCss.aside}>{answer === undefined && t.predictAnswer}</span>
       </header>
-      <div class="in">
-        <p class="q">{richText(question)}</p>
+      <div class={boxCss.inside}>
+        <p class={css.q}>{richText(question)}</p>
         <Options
           name={`${step}/${id}`}
           label={question.replaceAll('`', '')}

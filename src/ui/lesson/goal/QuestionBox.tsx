@@ -5,6 +5,7 @@ import type { Question } from '../../../lessons/model/question.ts';
 import { richText } from '../../controls/RichText.tsx';
 import { useLesson } from '../../lab/context.tsx';
 import { Options } from './Options.tsx';
+import * as css from './goal.module.css';
 
 /** A question about the lab's current state; answering it correctly is one of the step's conditions. */
 export function QuestionBox(props: {
@@ -21,7 +22,7 @@ export function QuestionBox(props: {
   const text = question.question[locale].replace(new RegExp(`^${number}[.)] `), '');
   const reply = given?.right ? question.reason : given?.right === false && question.hint;
   return (
-    <div class={given?.right ? 'ask answered' : 'ask'}>
+    <div class={given?.right ? `${css.ask} answered` : css.ask}>
       <p>
         {number !== undefined && <b>{fill(t.question, { n: number })}. </b>}
         {richText(text)}
@@ -35,7 +36,7 @@ export function QuestionBox(props: {
         grade={given?.right}
         onPick={(id) => runner?.answer(question, id)}
       />
-      <p class="because" role="status">
+      <p class={css.because} role="status">
         {reply && richText(reply[locale])}
       </p>
     </div>

@@ -4,6 +4,7 @@ import { Icon } from '../../controls/icons.tsx';
 import { MoreMenu } from '../../controls/MoreMenu.tsx';
 import { useLesson } from '../../lab/context.tsx';
 import type { Messages } from '../../words/index.ts';
+import * as css from './dock.module.css';
 
 interface Props {
   step: string;
@@ -37,7 +38,7 @@ export function StepHelp({ step, t, isCompact = false, hasGoal = true, children 
       {hasButton && (
         <button
           type="button"
-          class="btn hint"
+          class={`btn ${css.hint}`}
           // A double click must not give away more than was asked for.
           onClick={({ detail }) => detail < 2 && openNext()}
         >

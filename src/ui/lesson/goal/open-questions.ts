@@ -2,6 +2,8 @@ import { leadingDocker } from '../../../shell/invocations.ts';
 import type { LabPage } from '../../lab/lab-page.ts';
 import { unansweredExplain } from '../steps/reading.ts';
 import { isUnsettled } from './prediction-state.ts';
+import * as lessonTextCss from '../text/lesson-text.module.css';
+import * as recallCss from '../recall/recall.module.css';
 
 /*
  * What the text still asks of the learner, so that the lab doesn't answer it. An `<Explain>` and a command to recall keep
@@ -16,14 +18,14 @@ export function hasOpenQuestion(page: LabPage): boolean {
     awaitsAnswer.value ||
     Object.keys(step.predictions ?? {}).some((id) => isUnsettled(page, step.id, id)) ||
     // One in <Afterwards> counts while it's still hidden, or it would be answered in advance.
-    document.querySelector(`.step[data-step="${CSS.escape(step.id)}"] ${unansweredExplain}`) !== null
+    document.querySelector(`.${lessonTextCss.step}[data-step="${CSS.escape(step.id)}"] ${unansweredExplain}`) !== null
   );
 }
 
 /** Whether the text asks for a command of a line's kind from memory, and the learner has neither typed nor revealed it. */
 export function isAskedFor(line: string): boolean {
   const boxes = document.querySelectorAll<HTMLElement>(
-    ':is(.step[data-now], .look-back[open]) [data-usage]:not([open]):has(.recalled[hidden])',
+    `:is(.${lessonTextCss.step}[data-now], .${recallCss.lookBack}[open]) [data-usage]:not([open]):has(.${recallCss.recalled}[hidden])`,
   );
   return [...boxes].some(({ dataset }) => leadingDocker(dataset['usage']!)?.name === leadingDocker(line)?.name);
 }

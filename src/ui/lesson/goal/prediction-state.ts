@@ -4,6 +4,8 @@ import { hostAmong } from '../../../lessons/model/places.ts';
 import type { LabPage } from '../../lab/lab-page.ts';
 import type { FinishedCommand } from '../../lab/terminal/transcript.ts';
 import { dockerCommandsIn } from '../../../shell/invocations.ts';
+import * as css from './goal.module.css';
+import * as lessonTextCss from '../text/lesson-text.module.css';
 
 /** How far the learner has got with a prediction. */
 export interface PredictionState {
@@ -62,7 +64,9 @@ function commandHasRun({ transcript }: LabPage, prediction: string): boolean {
   const { commandsOfStep } = transcript;
   const box = boxOf(prediction);
   if (!box) return false;
-  const commands = box.closest('.step')!.querySelectorAll<HTMLElement>('[data-run]:not(.goal *, .afterwards *)');
+  const commands = box
+    .closest(`.${lessonTextCss.step}`)!
+    .querySelectorAll<HTMLElement>(`[data-run]:not(.${css.goal} *, .${lessonTextCss.afterwards} *)`);
   const command = [...commands].find((each) => box.compareDocumentPosition(each) & Node.DOCUMENT_POSITION_FOLLOWING);
   const { run, host } = command?.dataset ?? {};
   if (run === undefined || host === undefined) return true;

@@ -4,6 +4,7 @@ import { columnsOf, isHeader } from '../../../lessons/model/table.ts';
 import { textOfLine, type ShownLine } from '../../../lessons/run/shown.ts';
 import { isNameHeading } from '../../lab/terminal/output-table.ts';
 import { drawToken } from '../text/CodeLines.tsx';
+import * as proseCss from '../text/prose.module.css';
 
 /** The content of an output's `pre`. An excerpt of a file may have the tokens of each line. */
 export function OutputLines({
@@ -19,7 +20,11 @@ export function OutputLines({
   const draw = (line: ShownLine, i: number): ComponentChild[] => {
     const isRow = to !== undefined && i >= top && texts[i]!.slice(to - 2, to) === '  ';
     if (!isRow) return drawParts(line);
-    return [drawParts(line, 0, from), h('span', { class: 'name' }, drawParts(line, from, to)), drawParts(line, to)];
+    return [
+      drawParts(line, 0, from),
+      h('span', { class: proseCss.name }, drawParts(line, from, to)),
+      drawParts(line, to),
+    ];
   };
   return (
     <>
@@ -37,6 +42,6 @@ function drawParts({ parts }: ShownLine, from = 0, to = Infinity): ComponentChil
   return parts.map(({ text, dim }) => {
     const shown = text.slice(Math.max(0, from - offset), Math.max(0, to - offset));
     offset += text.length;
-    return dim && shown ? h('span', { class: 'id' }, shown) : shown;
+    return dim && shown ? h('span', { class: proseCss.id }, shown) : shown;
   });
 }

@@ -11,6 +11,8 @@ import type { LineMark } from '../../lab/terminal/screen/line-marks.ts';
 import { withWholeLine } from '../../lab/terminal/transcript.ts';
 import { fill } from '../../words/index.ts';
 import { OutputLines } from './OutputLines.tsx';
+import * as lessonTextCss from '../text/lesson-text.module.css';
+import * as css from './own-output.module.css';
 
 interface Found extends OwnOutput {
   readonly mark: LineMark;
@@ -18,7 +20,7 @@ interface Found extends OwnOutput {
 
 /**
  * Goes into the figure of a sample output. Once a terminal shows the same, it marks the lines there, and takes the
- * sample's place (own-output.css).
+ * sample's place (own-output.module.css).
  */
 export function OutputPointer({ step, pattern }: { step: string; pattern: OutputPattern }): JSX.Element {
   const page = useContext(LabContext);
@@ -35,7 +37,7 @@ export function OutputPointer({ step, pattern }: { step: string; pattern: Output
   }, []);
   useLayoutEffect(() => {
     // A mark must not give away what a folded solution or an explanation will say.
-    const isWithheld = isFolded || (!isSolved && root.current!.closest('.afterwards'));
+    const isWithheld = isFolded || (!isSolved && root.current!.closest(`.${lessonTextCss.afterwards}`));
     const latest = commands && !isWithheld ? markLatest(page!, step, pattern, () => setFound(undefined)) : undefined;
     setFound(latest);
     return latest?.mark.remove;
@@ -59,12 +61,12 @@ function Pointer({ found }: { found: Found }): JSX.Element {
   const { t } = page;
   const { host, lines, marked, quote } = found;
   return (
-    <div class="own-output">
+    <div class={css.ownOutput}>
       <button type="button" onClick={() => void showInTerminal(page, found)}>
         <Icon name="terminal" size={14} />
         {fill(t.showMarked, { host })}
       </button>
-      <pre class="quoted" tabIndex={0}>
+      <pre class={css.quoted} tabIndex={0}>
         <OutputLines lines={quote} />
       </pre>
       <div class="vh">

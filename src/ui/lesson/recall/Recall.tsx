@@ -9,6 +9,7 @@ import { Command } from '../text/Prose.tsx';
 import type { TextScope } from '../text/scope.ts';
 import { recallPrompt } from './recall-prompt.ts';
 import type { Usage } from './taught-commands.ts';
+import * as css from './recall.module.css';
 
 interface Props {
   usage: Usage;
@@ -23,20 +24,20 @@ interface Props {
 export function Recall({ usage, line, locale, place, children }: Props): JSX.Element {
   const w = recallWords[locale];
   return (
-    <details class="recall" data-usage={usage.usage}>
+    <details class={css.recall} data-usage={usage.usage}>
       <summary>
-        <span class="ask-to-type">
+        <span class={css.askToType}>
           {w.fromMemory}
-          <b class="recalled" hidden>
+          <b class={css.recalled} hidden>
             <Icon name="check" size={12} />
             {w.done}
           </b>
-          {place && <span class="at">{place}</span>}
+          {place && <span class={css.at}>{place}</span>}
         </span>
-        <span class="does">
+        <span class={css.does}>
           <RichText text={recallPrompt(line, usage, locale)} />
         </span>
-        <span class="show">{w.show}</span>
+        <span class={css.show}>{w.show}</span>
       </summary>
       {children}
     </details>

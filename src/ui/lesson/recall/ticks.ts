@@ -3,6 +3,7 @@ import { isSwarmWide, runsSame } from '../../../shell/same-command.ts';
 import type { LabPage } from '../../lab/lab-page.ts';
 import { withWholeLine, type FinishedCommand } from '../../lab/terminal/transcript.ts';
 import { commandsOf, matcherOf } from './taught-commands.ts';
+import * as css from './recall.module.css';
 
 /** Docker's replies to a command that is mistyped or on the wrong host. Other errors may be what a step is about. */
 const refusal = /^unknown (shorthand )?flag|^Usage: |not a swarm manager|No such container/m;
@@ -18,24 +19,25 @@ export function startRecallTicks({ lesson, transcript, announcer }: LabPage): vo
       .map(withWholeLine)
       .filter(({ output }) => !refusal.test(output));
     const tick = (box: Element | null, by: FinishedCommand | undefined): void => {
-      const label = box?.querySelector<HTMLElement>('.recalled');
+      const label = box?.querySelector<HTMLElement>(`.${css.recalled}`);
       if (!label) return;
       if (by && !by.isReplayed && label.hidden) announcer.say(label.textContent.trim());
       label.hidden = !by;
     };
     const asked: string[] = [];
-    for (const button of document.getElementById(step)?.querySelectorAll<HTMLElement>('.recall [data-run]') ?? []) {
+    for (const button of document.getElementById(step)?.querySelectorAll<HTMLElement>(`.${css.recall} [data-run]`) ??
+      []) {
       const { run = '', host = '' } = button.dataset;
       const isAnyHost = host.startsWith('@') || isSwarmWide(run);
       const isOnHost = (each: FinishedCommand): boolean =>
         each.host === host || (isAnyHost && !noEngine.test(each.output));
       const answers = ran.filter((each) => isOnHost(each) && runsSame(each.command, run));
       // A command that is asked for twice has to be run twice.
-      tick(button.closest('.recall'), answers[asked.filter((each) => each === host + run).length]);
+      tick(button.closest(`.${css.recall}`), answers[asked.filter((each) => each === host + run).length]);
       asked.push(host + run);
     }
     // The look back at the last lesson asks for commands with any values.
-    for (const box of document.querySelectorAll<HTMLElement>('.look-back[open] [data-usage]')) {
+    for (const box of document.querySelectorAll<HTMLElement>(`.${css.lookBack}[open] [data-usage]`)) {
       const usage = box.dataset['usage']!;
       tick(
         box,

@@ -3,6 +3,7 @@ import { Icon } from '../../controls/icons.tsx';
 import type { Messages } from '../../words/index.ts';
 import { nextLessonLink } from './next-lesson-link.ts';
 import type { WayForward } from './way-forward.ts';
+import * as dockCss from '../goal/dock.module.css';
 
 interface Props {
   way: WayForward;
@@ -21,7 +22,7 @@ export function ForwardButton({ way, t, showText }: Props): JSX.Element | null {
     const link = nextLessonLink();
     return link ? (
       <a
-        class="btn primary forward"
+        class={`btn primary ${dockCss.forward}`}
         {...shortcut}
         href={link.href}
         onClick={(event) => event.detail > 1 && event.preventDefault()}
@@ -39,10 +40,16 @@ export function ForwardButton({ way, t, showText }: Props): JSX.Element | null {
     way.go();
   };
   return (
-    <button type="button" class="btn primary forward" {...shortcut} aria-disabled={isClosed} onClick={press}>
+    <button
+      type="button"
+      class={`btn primary ${dockCss.forward}`}
+      {...shortcut}
+      aria-disabled={isClosed}
+      onClick={press}
+    >
       <Label>
         {way.to === 'step' ? t.next : t.forward[way.to]}
-        {way.to === 'step' && <span class="step-title">: {way.title.replaceAll('`', '')}</span>}
+        {way.to === 'step' && <span class={dockCss.stepTitle}>: {way.title.replaceAll('`', '')}</span>}
       </Label>
       <Icon name="next" size={14} />
     </button>
@@ -51,7 +58,7 @@ export function ForwardButton({ way, t, showText }: Props): JSX.Element | null {
 
 /** The button's words, and its shortcut if they leave room for it. */
 const Label = ({ children }: { children: ComponentChildren }): JSX.Element => (
-  <span class="forward-label">
+  <span class={dockCss.forwardLabel}>
     <span class="clip">{children}</span>
     <kbd aria-hidden="true">{keys}</kbd>
   </span>

@@ -4,6 +4,7 @@ import { fileSavedBy } from '../../../lessons/model/file-command.ts';
 import { useLab } from '../../lab/context.tsx';
 import { fill } from '../../words/index.ts';
 import { noticeWords } from '../../words/sections/notice.ts';
+import * as noticeCss from '../../lab/terminal/notices/notice.module.css';
 
 /** Offers a prepared cluster to a learner who has left a step without running its commands. */
 export function SkippedNotice(): JSX.Element | null {
@@ -14,10 +15,10 @@ export function SkippedNotice(): JSX.Element | null {
   const w = noticeWords[locale];
   const path = fileSavedBy(skipped.line)?.path;
   return (
-    <div class="notice wraps" role="status">
+    <div class={`${noticeCss.notice} ${noticeCss.wraps}`} role="status">
       <p class="grow">
         {fill(w.skipped, { step: skipped.step.title[locale].replaceAll('`', '') })}
-        <span class="queued mono clip">
+        <span class={`${noticeCss.queued} mono clip`}>
           {path === undefined ? shownLine(skipped.line) : fill(t.saveNamed, { path })}
         </span>
       </p>

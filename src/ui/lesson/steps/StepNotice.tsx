@@ -3,6 +3,7 @@ import { fill, type Messages } from '../../words/index.ts';
 import { waitingMessage } from '../../../lessons/run/waiting.ts';
 import { Icon } from '../../controls/icons.tsx';
 import { useLab } from '../../lab/context.tsx';
+import * as noticeCss from '../../lab/terminal/notices/notice.module.css';
 
 /**
  * Below the terminal: a notice that the cluster is at another step than the text or is not the learner's own, or that
@@ -18,7 +19,7 @@ export function StepNotice({ t }: { t: Messages }): JSX.Element | null {
   const isMet = now.met && now.verdicts.length > 0;
   if (rebuild && !isMet && now.step === runner.shownStep)
     return (
-      <div class="notice">
+      <div class={noticeCss.notice}>
         <Icon name="reset" />
         <p class="grow">{t.rebuilt[rebuild]}</p>
         {mine && (
@@ -34,7 +35,7 @@ export function StepNotice({ t }: { t: Messages }): JSX.Element | null {
   if (now.step !== runner.shownStep) {
     const step = steps[runner.indexOf(now.step)]?.title[locale] ?? '';
     return (
-      <div class="notice">
+      <div class={noticeCss.notice}>
         <Icon name="reset" />
         <p class="grow">{fill(t.elsewhereInLab, { step })}</p>
         <button type="button" class="btn s" onClick={() => runner.restartStep()}>
@@ -46,7 +47,7 @@ export function StepNotice({ t }: { t: Messages }): JSX.Element | null {
   if (isMet) return null;
   if (!lab.time.isFastForwarding && !(fastForward.isWorthIt.value && !now.met && runner.canOnlyWait())) return null;
   return (
-    <div class="notice skips-wait">
+    <div class={`${noticeCss.notice} ${noticeCss.skipsWait}`}>
       <Icon name="skip" />
       <p class="grow">{lab.time.isFastForwarding ? t.skipping : waitingMessage[locale]}</p>
       <button type="button" class="btn s" onClick={() => fastForward.toggle()}>

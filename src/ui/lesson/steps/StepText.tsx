@@ -8,6 +8,7 @@ import { conditions } from '../../words/conditions.ts';
 import { recallWords } from '../../words/sections/recall.ts';
 import { Prose } from '../text/Prose.tsx';
 import type { TextScope } from '../text/scope.ts';
+import * as lessonTextCss from '../text/lesson-text.module.css';
 
 /** What a page adds to a step. */
 export interface StepDetails {
@@ -44,7 +45,7 @@ export function StepText(props: Props): JSX.Element {
   const goal = step.goal[locale] === title[locale] ? words.join(' · ') : step.goal[locale];
   return (
     <section
-      class="step"
+      class={lessonTextCss.step}
       id={anchor}
       data-step={id}
       data-now={id === lesson.steps[0]!.id ? '' : undefined}
@@ -61,7 +62,7 @@ export function StepText(props: Props): JSX.Element {
       {live?.({ name: 'GoalBox', props: { locale, step: id, goal: checks.length > 0 ? goal : undefined } })}
       {hasDrills(step) && live?.({ name: 'DrillBox', props: { locale, step: id, words, titles } })}
       {afterwards.length > 0 && (
-        <div class="afterwards">
+        <div class={lessonTextCss.afterwards}>
           <Prose nodes={afterwards} scope={scope} />
         </div>
       )}

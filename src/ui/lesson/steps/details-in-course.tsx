@@ -6,6 +6,8 @@ import { fill } from '../../words/index.ts';
 import { commonWords } from '../../words/sections/common.ts';
 import { movedSteps } from './moved-steps.ts';
 import type { StepDetails } from './StepText.tsx';
+import * as proseCss from '../text/prose.module.css';
+import * as css from './step-bars.module.css';
 
 /** What a lesson's own page adds to a step. */
 export const detailsInCourse = (course: Edition, lesson: Lesson, step: Step): StepDetails => ({
@@ -31,19 +33,21 @@ function Place({ course, lesson, step }: { course: Edition; lesson: Lesson; step
       {formerIds(lesson, step).map((id) => (
         <span key={id} class="former-step" id={id} data-moved-to={moved.find((each) => each.id === id)?.href} hidden />
       ))}
-      <p class="eyebrow">
+      <p class={proseCss.eyebrow}>
         {/* A guide's sections are read in any order, or have numbers of their own. */}
         {lesson.kind === 'guide' ? (
           lesson.title[course.locale]
         ) : lesson.project && all === 1 ? (
           course.labelOf(lesson)
         ) : (
-          <span class="num">{fill(t.stepNo, { n, all })}</span>
+          <span class="num" data-step-number>
+            {fill(t.stepNo, { n, all })}
+          </span>
         )}
       </p>
-      <div class="steps" role="img" aria-label={fill(t.stepsDone, { now: n, all, done: 0 })} data-steps="">
+      <div class={css.steps} role="img" aria-label={fill(t.stepsDone, { now: n, all, done: 0 })} data-steps="">
         {lesson.steps.map((each) => (
-          <i key={each.id} class={each === step ? 'now' : undefined} />
+          <i key={each.id} class={each === step ? css.now : undefined} />
         ))}
       </div>
     </>

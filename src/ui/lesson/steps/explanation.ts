@@ -7,10 +7,12 @@ import type { LabPage } from '../../lab/lab-page.ts';
 import { watchAnswers } from './answers.ts';
 import { continueAt, openQuestion, scrollDownTo, textColumn } from './reading.ts';
 import { commandLeft } from './way-forward.ts';
+import * as goalCss from '../goal/goal.module.css';
+import * as lessonTextCss from '../text/lesson-text.module.css';
+import * as projectCss from '../../project/project.module.css';
 
 /** A question has the reply to its answer in its own box. */
-const explanations =
-  '.step[data-now] :is(.goal .ask:not(:has(~ .ask)), .verdict, .drills, .afterwards), .ending[data-now] .challenge-report';
+const explanations = `.${lessonTextCss.step}[data-now] :is(.${goalCss.goal} .${goalCss.ask}:not(:has(~ .${goalCss.ask})), .${goalCss.verdict}, .${projectCss.drills}, .${lessonTextCss.afterwards}), .${lessonTextCss.ending}[data-now] .challenge-report`;
 
 /** The paragraph that introduces a command that is left, or else the start of the explanation. */
 function nextToRead(command: Element | undefined): Element | null {
@@ -18,7 +20,7 @@ function nextToRead(command: Element | undefined): Element | null {
   if (command) return leadIn?.matches('p') ? leadIn : command;
   const start = document.querySelector(explanations);
   // The next question needs the room of the last one's options.
-  return start?.matches('.ask') && openQuestion() ? start.querySelector('.because') : start;
+  return start?.matches(`.${goalCss.ask}`) && openQuestion() ? start.querySelector(`.${goalCss.because}`) : start;
 }
 
 /** Moves the focus there, for a learner who has asked to read on. */

@@ -1,3 +1,5 @@
+import * as workCss from '../../lab/work.module.css';
+
 /**
  * The link below the last step's text: to the next lesson, or to the front page after the last one. Embedded labs have
  * none.
@@ -12,7 +14,7 @@ export function redirectNextLessonLink(href: string, label: string, title: strin
   const link = document.querySelector<HTMLAnchorElement>('[data-way-on]');
   if (!link) return;
   const before = link.href;
-  for (const button of document.querySelectorAll<HTMLAnchorElement>('.work a.btn'))
+  for (const button of document.querySelectorAll<HTMLAnchorElement>(`.${workCss.work} a.btn`))
     if (button.href === before) button.href = href;
   link.dataset['wayOn'] = label;
   link.replaceChildren(`${label}: ${title}`, ...link.querySelectorAll('svg'));

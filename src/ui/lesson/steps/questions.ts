@@ -4,12 +4,15 @@ import { LabContext } from '../../lab/context.tsx';
 import { enteredInStep } from '../goal/unrun-command.ts';
 import { bringIntoView, textColumn } from './reading.ts';
 import { nextCommand } from './way-forward.ts';
+import * as goalCss from '../goal/goal.module.css';
+import * as lessonTextCss from '../text/lesson-text.module.css';
 
-const unanswered = (): HTMLElement | null => document.querySelector('.step[data-now] .ask:not(.answered)');
+const unanswered = (): HTMLElement | null =>
+  document.querySelector(`.${lessonTextCss.step}[data-now] .${goalCss.ask}:not(.answered)`);
 
 /** Goes to the first option of the goal's open question. */
 export function showQuestion(): void {
-  const question = unanswered() ?? document.querySelector('.step[data-now] .goal')!;
+  const question = unanswered() ?? document.querySelector(`.${lessonTextCss.step}[data-now] .${goalCss.goal}`)!;
   bringIntoView(question, question);
   question.querySelector('input')?.focus({ preventScroll: true });
   followInPage(question);

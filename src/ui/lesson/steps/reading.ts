@@ -1,42 +1,48 @@
 import { isTyping } from '../../controls/is-typing.ts';
 import { followInPage } from '../../embedded/growing.ts';
 import { prefersStill } from '../../lab/motion.ts';
+import * as boxCss from '../../controls/box.module.css';
+import * as explainCss from '../text/explain.module.css';
+import * as goalCss from '../goal/goal.module.css';
+import * as lessonTextCss from '../text/lesson-text.module.css';
+import * as proseCss from '../text/prose.module.css';
+import * as workCss from '../../lab/work.module.css';
 
 /* Finds and scrolls the text of the shown step, on a lesson's page or in an embed. */
 
 /** The pixels above a part that is scrolled to. */
 const margin = 24;
 
-const shownStep = (): HTMLElement | null => document.querySelector('.step[data-now]');
+const shownStep = (): HTMLElement | null => document.querySelector(`.${lessonTextCss.step}[data-now]`);
 
 /** The element that scrolls the text. */
-export const textColumn = (): HTMLElement | null => shownStep()?.closest('.body') ?? null;
+export const textColumn = (): HTMLElement | null => shownStep()?.closest(`.${workCss.body}`) ?? null;
 
-/** Shows a step from its start, without the controls that the course introduces later (introduced-controls.css). */
+/** Shows a step from its start, without the controls that the course introduces later (introduced-controls.module.css). */
 export function showSection(step: string): void {
   const before = shownStep();
-  for (const each of document.querySelectorAll<HTMLElement>('.step'))
+  for (const each of document.querySelectorAll<HTMLElement>(`.${lessonTextCss.step}`))
     each.toggleAttribute('data-now', each.dataset['step'] === step);
   const now = shownStep();
   if (now === before) return;
-  now?.closest('.work')?.setAttribute('data-hides', now.dataset['hides'] ?? '');
+  now?.closest(`.${workCss.work}`)?.setAttribute('data-hides', now.dataset['hides'] ?? '');
   textColumn()?.scrollTo({ top: 0 });
 }
 
 /** Whether the shown step is followed by the ending of its lesson or challenge. */
-export const isAtEnding = (): boolean => document.querySelector('.ending[data-now]') !== null;
+export const isAtEnding = (): boolean => document.querySelector(`.${lessonTextCss.ending}[data-now]`) !== null;
 
 /** Selects the box of an `<Explain>` until the learner picks an option, or asks to be told. */
-export const unansweredExplain = '.explain > .box:not(:has(:checked, [open]))';
+export const unansweredExplain = `.${explainCss.explain} > .${boxCss.box}:not(:has(:checked, [open]))`;
 
 /** The question that follows the shown step's goal, until it's answered. */
 export const openQuestion = (): HTMLElement | null =>
-  document.querySelector(`.step[data-now] .afterwards ${unansweredExplain}`);
+  document.querySelector(`.${lessonTextCss.step}[data-now] .${lessonTextCss.afterwards} ${unansweredExplain}`);
 
 /** The Run buttons of the commands that lead to the step's goal. */
 export const commandButtons = (): HTMLElement[] => [
   ...(shownStep()?.querySelectorAll<HTMLElement>(
-    '[data-run]:not(:is(.introduction, .callout, .goal, .afterwards, .recap) *)',
+    `[data-run]:not(:is(.${lessonTextCss.introduction}, .${proseCss.callout}, .${goalCss.goal}, .${lessonTextCss.afterwards}, .${lessonTextCss.recap}) *)`,
   ) ?? []),
 ];
 
@@ -80,7 +86,7 @@ export function scrollDownTo(element: Element, atOnce: boolean): void {
 
 /** Opens a lesson's ending like another step: at its top, with the focus. */
 export function goToEnding(): void {
-  const start = document.querySelector<HTMLElement>('.recap, .ending > *')!;
+  const start = document.querySelector<HTMLElement>(`.${lessonTextCss.recap}, .${lessonTextCss.ending} > *`)!;
   scrollDownTo(start, true);
   continueAt(start);
 }

@@ -3,11 +3,14 @@ import { fill, type Locale } from '../../words/index.ts';
 import { commonWords } from '../../words/sections/common.ts';
 import type { LessonRunner } from '../../../client/lesson-runner.ts';
 import { goToStep } from './go-to-step.ts';
+import * as lessonTextCss from '../text/lesson-text.module.css';
+import * as css from './step-bars.module.css';
+import * as topCss from '../../layout/top.module.css';
 
 /** Goes to the step of a mark in a progress bar. */
 function open(mark: Element): void {
   mark.removeAttribute('aria-busy');
-  goToStep(document.querySelectorAll('.step')[[...mark.parentElement!.children].indexOf(mark)]!.id);
+  goToStep(document.querySelectorAll(`.${lessonTextCss.step}`)[[...mark.parentElement!.children].indexOf(mark)]!.id);
 }
 
 /**
@@ -28,13 +31,13 @@ export function startStepBars(runner: LessonRunner, locale: Locale): void {
     const now = runner.shownStep;
     const done = steps.filter((step) => runner.progress.isSolved(step.id)).length;
     document
-      .querySelector('.step-place > a')
+      .querySelector(`.${topCss.stepPlace} > a`)
       ?.replaceChildren(fill(t.stepNo, { n: runner.indexOf(now) + 1, all: steps.length }));
     for (const bar of document.querySelectorAll('[data-steps]')) {
       bar.setAttribute('aria-label', fill(t.stepsDone, { now: runner.indexOf(now) + 1, all: steps.length, done }));
       for (const [i, mark] of [...bar.children].entries()) {
         const id = steps[i]?.id ?? '';
-        mark.className = [id === now && 'now', runner.progress.isSolved(id) && 'done'].filter(Boolean).join(' ');
+        mark.className = [id === now && css.now, runner.progress.isSolved(id) && css.done].filter(Boolean).join(' ');
         mark.setAttribute('title', `${i + 1}. ${steps[i]?.title[locale] ?? ''}`);
       }
     }

@@ -2,6 +2,9 @@ import { effect, untracked } from '@preact/signals';
 import type { LessonRunner } from '../../../client/lesson-runner.ts';
 import { hostAt } from '../../../lessons/model/places.ts';
 import type { LabPage } from '../../lab/lab-page.ts';
+import * as goalCss from '../goal/goal.module.css';
+import * as lessonTextCss from '../text/lesson-text.module.css';
+import * as proseCss from '../text/prose.module.css';
 
 /** Opens each step on the terminal of its first command, and brings the cluster back in front of the editor. */
 export function startStepPanes(page: LabPage, runner: LessonRunner): void {
@@ -54,8 +57,10 @@ function suggestOncePrepared(page: LabPage, runner: LessonRunner): void {
 /** The host of the first command in a step's text, unless it is powered off or not known yet. */
 function firstHostOf({ lab }: LabPage, step: string): string | undefined {
   const command = document
-    .querySelector(`.step[data-step="${CSS.escape(step)}"]`)
-    ?.querySelector<HTMLElement>('[data-run]:not(.introduction *, .callout *, .goal *, .afterwards *)');
+    .querySelector(`.${lessonTextCss.step}[data-step="${CSS.escape(step)}"]`)
+    ?.querySelector<HTMLElement>(
+      `[data-run]:not(.${lessonTextCss.introduction} *, .${proseCss.callout} *, .${goalCss.goal} *, .${lessonTextCss.afterwards} *)`,
+    );
   const place = command?.dataset['host'];
   const view = lab.run?.view;
   if (place === undefined || !view) return place;

@@ -1,6 +1,7 @@
 import { effect } from '@preact/signals';
 import type { LessonRunner } from '../../../client/lesson-runner.ts';
 import { showSection } from './reading.ts';
+import * as lessonTextCss from '../text/lesson-text.module.css';
 
 /**
  * Marks the sections of the steps as shown, solved, or not opened by a teacher yet. The lesson's ending shows below the
@@ -13,7 +14,7 @@ export function markStepSections(runner: LessonRunner): void {
   effect(() => {
     const { lesson, progress, shownStep: now } = runner;
     showSection(now);
-    for (const section of document.querySelectorAll<HTMLElement>('.step')) {
+    for (const section of document.querySelectorAll<HTMLElement>(`.${lessonTextCss.step}`)) {
       const id = section.dataset['step']!;
       section.toggleAttribute('data-solved', progress.isSolved(id));
       section.toggleAttribute('data-closed', runner.indexOf(id) >= (runner.openSteps.value ?? Infinity));
@@ -22,6 +23,6 @@ export function markStepSections(runner: LessonRunner): void {
     if (wasUnfinished && isFinished) finishedAt = now;
     wasUnfinished = !isFinished;
     const isAtEnd = now === lesson.steps.at(-1)?.id || now === finishedAt;
-    document.querySelector('.ending')?.toggleAttribute('data-now', progress.isSolved(now) && isAtEnd);
+    document.querySelector(`.${lessonTextCss.ending}`)?.toggleAttribute('data-now', progress.isSolved(now) && isAtEnd);
   });
 }

@@ -1,12 +1,15 @@
 import { effect } from '@preact/signals';
 import type { FirstStep, LessonRunner } from '../../../client/lesson-runner.ts';
 import { continueAt } from './reading.ts';
+import * as lessonTextCss from '../text/lesson-text.module.css';
 
 /* The steps in the page's address and history. */
 
 /** The step or former step that the address names. Step IDs contain no characters that addresses escape. */
 const namedInAddress = (): HTMLElement | undefined =>
-  [...document.querySelectorAll<HTMLElement>('.step, .former-step')].find(({ id }) => `#${id}` === location.hash);
+  [...document.querySelectorAll<HTMLElement>(`.${lessonTextCss.step}, .former-step`)].find(
+    ({ id }) => `#${id}` === location.hash,
+  );
 
 /** The state of an entry in the browser's history, which outlasts a reload. */
 interface AddressState {
@@ -25,14 +28,14 @@ const addressState = (): AddressState => (history.state as AddressState | null) 
 function linkedStep(): string | undefined {
   const named = namedInAddress();
   if (addressState().followed || named?.dataset['movedTo']) return undefined;
-  return named?.closest<HTMLElement>('.step')?.dataset['step'];
+  return named?.closest<HTMLElement>(`.${lessonTextCss.step}`)?.dataset['step'];
 }
 
 /** The step to begin with. A script in LessonPage.astro has chosen one before anything was drawn. */
 export function firstStep(): FirstStep {
   const linked = linkedStep();
   if (linked !== undefined) return { id: linked, from: 'link' };
-  const id = document.querySelector<HTMLElement>('.step[data-now]')!.dataset['step']!;
+  const id = document.querySelector<HTMLElement>(`.${lessonTextCss.step}[data-now]`)!.dataset['step']!;
   return { id, from: document.getElementById('text')?.hasAttribute('data-placed') ? 'progress' : 'default' };
 }
 
@@ -71,6 +74,6 @@ export const goBack = (runner: LessonRunner): void => withFocus(runner, () => ru
 function withFocus(runner: LessonRunner, navigate: () => void): void {
   const before = runner.shownStep;
   navigate();
-  const heading = document.querySelector<HTMLElement>('.step[data-now] h2');
+  const heading = document.querySelector<HTMLElement>(`.${lessonTextCss.step}[data-now] h2`);
   if (heading && runner.shownStep !== before) continueAt(heading);
 }

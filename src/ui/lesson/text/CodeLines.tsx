@@ -1,5 +1,6 @@
 import { h, type ComponentChild, type JSX } from 'preact';
 import type { ListingNode, Token } from '../../../lessons/model/document.ts';
+import * as css from './code-lines.module.css';
 
 /** The lines of a file, for a `<pre>`. Signs and hanging indents are only styles, so a selection has the exact text. */
 export function CodeLines({ text, tokens, newLines }: Pick<ListingNode, 'text' | 'tokens' | 'newLines'>): JSX.Element {
@@ -13,7 +14,7 @@ export function CodeLines({ text, tokens, newLines }: Pick<ListingNode, 'text' |
         i < length - 1 && '\n',
       ),
     );
-  return h('span', { class: 'code-lines' }, ...lines);
+  return h('span', { class: css.codeLines }, ...lines);
 }
 
 export const drawToken = ([text, kind]: Token): ComponentChild =>

@@ -7,6 +7,7 @@ import { placeName } from '../../../lessons/model/places.ts';
 import { Icon } from '../../controls/icons.tsx';
 import { CommandWords } from '../../controls/CommandWords.tsx';
 import { FileBlock } from './FileBlock.tsx';
+import * as css from './command-block.module.css';
 
 interface Props {
   host: string;
@@ -27,17 +28,17 @@ export function CommandBlock({ host, line, locale, namesHost = true, fails, hasB
   const file = fileSavedBy(line);
   if (file) return <FileBlock {...file} host={host} savedBy={line} t={t} />;
   return (
-    <div class="cmd">
-      <div class="text-side">
-        {namesHost && <span class="at">{place}</span>}
-        <pre class={line.includes('\n') ? undefined : 'one-line'}>
+    <div class={css.cmd} data-terminal-theme="command">
+      <div class={css.textSide}>
+        {namesHost && <span class={css.at}>{place}</span>}
+        <pre class={line.includes('\n') ? undefined : css.oneLine}>
           <code>
             <CommandWords line={shownLine(line)} splitsValues />
           </code>
         </pre>
       </div>
       {hasButtons && (
-        <div class="acts needs-js">
+        <div class={`${css.acts} needs-js`}>
           <button
             type="button"
             data-run={line}

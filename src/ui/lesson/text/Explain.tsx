@@ -3,6 +3,9 @@ import type { ExplainNode } from '../../../lessons/model/document.ts';
 import { Icon } from '../../controls/icons.tsx';
 import { richText } from '../../controls/RichText.tsx';
 import type { Messages } from '../../words/index.ts';
+import * as boxCss from '../../controls/box.module.css';
+import * as css from './explain.module.css';
+import * as goalCss from '../goal/goal.module.css';
 
 interface Props {
   node: ExplainNode;
@@ -12,35 +15,35 @@ interface Props {
   children?: ComponentChildren;
 }
 
-/** Asks why, and then explains. It needs no script: `explain.css` follows the state of its controls. */
+/** Asks why, and then explains. It needs no script: `explain.module.css` follows the state of its controls. */
 export function Explain({ node: { id, question, options, answer }, step, t, children }: Props): JSX.Element {
   const right = options.find((option) => option.id === answer)!;
   return (
-    <div class="explain">
-      <div class="box">
+    <div class={css.explain}>
+      <div class={boxCss.box}>
         <header>
           <Icon name="bulb" />
           {t.explain.title}
         </header>
-        <div class="in">
+        <div class={boxCss.inside}>
           <p>{richText(question)}</p>
-          <div class="opts" role="radiogroup" aria-label={question.replaceAll('`', '')}>
+          <div class={goalCss.opts} role="radiogroup" aria-label={question.replaceAll('`', '')}>
             {options.map((option) => (
               <div key={option.id} data-right={option === right ? '' : undefined}>
                 <label>
                   <input class="vh" type="radio" name={`explain/${step}/${id}`} value={option.id} />
-                  <span class="rd" />
+                  <span class={goalCss.rd} />
                   <span>{richText(option.text)}</span>
                 </label>
                 <div aria-live="polite">
-                  <p class="reply">
+                  <p class={css.reply}>
                     <b>{option === right ? t.explain.right : t.explain.wrong}</b> {richText(option.reply)}
                   </p>
                 </div>
               </div>
             ))}
           </div>
-          <details class="tell">
+          <details class={css.tell}>
             <summary>{t.explain.tell}</summary>
             <p>
               <b>{richText(right.text)}</b>
@@ -49,7 +52,7 @@ export function Explain({ node: { id, question, options, answer }, step, t, chil
           </details>
         </div>
       </div>
-      <div class="explained prose">{children}</div>
+      <div class={`${css.explained} prose`}>{children}</div>
     </div>
   );
 }

@@ -3,6 +3,7 @@ import { fill, type Messages } from '../../words/index.ts';
 import type { EditedFile } from '../../../lessons/model/hints.ts';
 import { Icon } from '../../controls/icons.tsx';
 import { CodeLines } from './CodeLines.tsx';
+import * as css from './command-block.module.css';
 
 interface Props extends EditedFile {
   /** The command that writes it. Without one, it opens in the editor, as unsaved changes. */
@@ -13,16 +14,16 @@ interface Props extends EditedFile {
 /** A file, with buttons to save or edit it and to copy it; `command-buttons.ts` handles them. */
 export function FileBlock({ host, path, content, savedBy, t }: Props): JSX.Element {
   return (
-    <div class="cmd of-file">
-      <div class="text-side">
-        <span class="at">{fill(t.editorOf, { path, host })}</span>
+    <div class={`${css.cmd} ${css.ofFile}`} data-terminal-theme="command">
+      <div class={css.textSide}>
+        <span class={css.at}>{fill(t.editorOf, { path, host })}</span>
         <pre>
           <code>
             <CodeLines text={content} />
           </code>
         </pre>
       </div>
-      <div class="acts needs-js">
+      <div class={`${css.acts} needs-js`}>
         {savedBy === undefined ? (
           <button type="button" data-edit={path} data-proposed={content} data-host={host}>
             {t.edit}

@@ -5,6 +5,7 @@ import { recallWords } from '../../words/sections/recall.ts';
 import { StepText, type StepDetails } from '../steps/StepText.tsx';
 import { Prose } from './Prose.tsx';
 import type { TextScope } from './scope.ts';
+import * as css from './lesson-text.module.css';
 
 /** The part of a `LessonDocument` that is drawn beside a lab. A step that it lacks has only its goal. */
 export interface ShownDocument extends Pick<LessonDocument, 'introduction' | 'recap'> {
@@ -24,7 +25,7 @@ export function LessonText({ document: { introduction, steps, recap }, scope, de
   return (
     <>
       {(introduction.length > 0 || continues) && (
-        <div class="introduction" data-title={lesson.title[locale]}>
+        <div class={css.introduction} data-title={lesson.title[locale]}>
           <Prose nodes={introduction} scope={scope} />
           {continues && live?.({ name: 'StartingFiles', props: { locale } })}
         </div>
@@ -38,7 +39,7 @@ export function LessonText({ document: { introduction, steps, recap }, scope, de
         />
       ))}
       {(recap.length > 0 || folder) && (
-        <div class="recap">
+        <div class={css.recap}>
           <h2>{recallWords[locale].recap}</h2>
           <Prose nodes={recap} scope={scope} />
           {folder && live?.({ name: 'FinishedFiles', props: { locale, folder } })}

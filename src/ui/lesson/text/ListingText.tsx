@@ -4,6 +4,7 @@ import type { highlight } from '../../../course/text/highlight.ts';
 import type { ListingNode } from '../../../lessons/model/document.ts';
 import { isHeader } from '../../../lessons/model/table.ts';
 import { CodeLines } from './CodeLines.tsx';
+import * as css from './code-lines.module.css';
 
 /** The text of a listing. Its lines wrap, unless it's a command's table, which scrolls to keep its columns. */
 export function ListingText({ node }: { node: ListingNode }): JSX.Element {
@@ -11,7 +12,7 @@ export function ListingText({ node }: { node: ListingNode }): JSX.Element {
   const isTable = node.file === undefined && !node.newLines && node.text.split('\n').some(isHeader);
   return isTable ? (
     <pre tabIndex={0}>
-      <code class="code-table">{node.text}</code>
+      <code class={css.codeTable}>{node.text}</code>
     </pre>
   ) : (
     <pre>

@@ -8,6 +8,8 @@ import { CommandBlock } from './CommandBlock.tsx';
 import { Explain } from './Explain.tsx';
 import { Listing, Output } from './figures.tsx';
 import type { TextScope } from './scope.ts';
+import * as lessonTextCss from './lesson-text.module.css';
+import * as css from './prose.module.css';
 
 /** Draws the nodes of a lesson's text, wherever it's read. */
 export function Prose({ nodes, scope }: { nodes: readonly DocumentNode[]; scope: TextScope }): JSX.Element {
@@ -41,14 +43,14 @@ function draw(node: Exclude<DocumentNode, string>, scope: TextScope): ComponentC
     }
     case 'note':
       return (
-        <div class={`callout ${node.kind}`} role="note">
-          <b class="kind">{t[node.kind]}</b>
+        <div class={node.kind === 'careful' ? `${css.callout} ${css.careful}` : css.callout} role="note">
+          <b class={css.kind}>{t[node.kind]}</b>
           <div>{content}</div>
         </div>
       );
     case 'folded':
       return (
-        <details class={node.kind === 'outcome' ? 'callout outcome' : 'callout'}>
+        <details class={css.callout} data-kind={node.kind}>
           <summary>{richText(node.summary ?? t[node.kind === 'solution' ? 'solutionTitle' : node.kind])}</summary>
           {content}
         </details>
@@ -66,7 +68,7 @@ function drawElement(node: ElementNode, content: ComponentChild, { link, live }:
   if (!linked) return content;
   const element = h(tag, { ...attributes, ...linked }, content);
   // A wide table scrolls sideways, so the keyboard must be able to reach it.
-  return tag === 'table' ? h('div', { class: 'table-frame', role: 'group', tabIndex: 0 }, element) : element;
+  return tag === 'table' ? h('div', { class: lessonTextCss.tableFrame, role: 'group', tabIndex: 0 }, element) : element;
 }
 
 export function Command({ node: { line, host }, scope }: { node: CommandNode; scope: TextScope }): JSX.Element {
@@ -91,7 +93,7 @@ function drawTerm({ id }: TermNode, content: ComponentChild, scope: TextScope): 
       <a href={address ?? `#means-${id}`} aria-describedby={`means-${id}`}>
         {content}
       </a>
-      <span class="means" popover="manual">
+      <span class={css.means} popover="manual">
         <span id={`means-${id}`}>{richText(references?.terms[id]?.[locale] ?? '')}</span>{' '}
         {address && <a href={address}>{commonWords[locale].glossary}</a>}
       </span>

@@ -6,6 +6,7 @@ import { copyText } from '../../controls/clipboard.ts';
 import { insteadOfLocalhost } from '../../lab/browser/localhost.ts';
 import { shownFrame } from '../../lab/terminal/enter.ts';
 import { enteredInStep } from '../goal/unrun-command.ts';
+import * as css from './command-block.module.css';
 
 /**
  * A second tap within this many milliseconds is part of a double tap, and ignored. A double click may take longer, where
@@ -89,7 +90,7 @@ function visit({ lab, browser, layout }: LabPage, address: string): void {
 async function copy({ lab, announcer, t }: LabPage, button: HTMLElement, line: string): Promise<void> {
   const view = lab.run?.view;
   if (await copyText(view ? fillLine(line, view) : line)) return announcer.say(t.copied);
-  const code = button.closest('.cmd')?.querySelector('code');
+  const code = button.closest(`.${css.cmd}`)?.querySelector('code');
   if (code) getSelection()?.selectAllChildren(code);
   announcer.say(t.selected);
 }

@@ -6,11 +6,12 @@ import { commonWords } from '../../words/sections/common.ts';
 import { OutputLines } from '../output/OutputLines.tsx';
 import { ListingText } from './ListingText.tsx';
 import type { TextScope } from './scope.ts';
+import * as css from './prose.module.css';
 
 /** A code block that is shown, but not run. */
 export function Listing({ node, scope }: { node: ListingNode; scope: TextScope }): JSX.Element {
   return (
-    <figure class="out listing">
+    <figure class={`${css.out} ${css.listing}`}>
       {scope.live && (
         <figcaption>
           <FileCaption file={node.file} text={`${node.text}\n`} scope={scope} />
@@ -32,10 +33,12 @@ export function Output({ node: { of, file }, scope }: { node: OutputNode; scope:
   const content = <OutputLines lines={lines} tokens={references?.tokens?.[key]} />;
   return (
     // Columns, and the indentation of YAML, need whole lines.
-    <figure class={file ? 'out whole file' : texts.some(isHeader) ? 'out whole' : 'out'}>
+    <figure
+      class={file ? `${css.out} ${css.whole} ${css.file}` : texts.some(isHeader) ? `${css.out} ${css.whole}` : css.out}
+    >
       <figcaption>
         {file && live ? <FileCaption file={file} text={texts.join('\n')} scope={scope} /> : (file ?? t.output)}
-        <span class="later"> · {t.afterGuess}</span>
+        <span class={css.later}> · {t.afterGuess}</span>
       </figcaption>
       {h('pre', { tabIndex: 0, 'aria-label': file ?? t.output }, content)}
       {pattern && live?.({ name: 'OutputPointer', props: { step, pattern } })}
@@ -51,12 +54,12 @@ function FileCaption({ file, text, scope }: { file: string | undefined; text: st
       {file !== undefined && (
         <>
           <span class="mono">{file}</span>
-          <button type="button" class="link needs-js" data-edit={file} data-host={scope.host}>
+          <button type="button" class={`${css.link} needs-js`} data-edit={file} data-host={scope.host}>
             {t.edit}
           </button>
         </>
       )}
-      <button type="button" class="link needs-js" data-copy={text}>
+      <button type="button" class={`${css.link} needs-js`} data-copy={text}>
         {t.copy}
       </button>
     </>

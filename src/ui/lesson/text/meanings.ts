@@ -10,7 +10,7 @@ const gap = 6;
 
 const termAt = (target: EventTarget | null): HTMLElement | undefined =>
   (target instanceof Element && target.closest<HTMLElement>('dfn')) || undefined;
-const meaningOf = (term: HTMLElement): HTMLElement => term.querySelector<HTMLElement>('.means')!;
+const meaningOf = (term: HTMLElement): HTMLElement => term.querySelector<HTMLElement>('[popover]')!;
 
 function place(term: HTMLElement): void {
   const meaning = meaningOf(term);

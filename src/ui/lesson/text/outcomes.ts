@@ -12,11 +12,13 @@ export function unfoldOutcomes({ lesson, transcript }: LabPage): () => void {
   return effect(() => {
     if (!lesson) return;
     const ran = transcript.commandsIn(lesson.shownStep).map(withWholeLine);
-    const parts = document.getElementById(lesson.shownStep)?.querySelectorAll<HTMLElement>('[data-run], .outcome');
+    const parts = document
+      .getElementById(lesson.shownStep)
+      ?.querySelectorAll<HTMLElement>('[data-run], [data-kind=outcome]');
     let above: string | undefined;
     for (const part of parts ?? []) {
       const shown = (above = part.dataset['run'] ?? above);
-      if (!part.matches('.outcome') || shown === undefined || unfolded.has(part)) continue;
+      if (!part.matches('[data-kind=outcome]') || shown === undefined || unfolded.has(part)) continue;
       if (!ran.some(({ command }) => runsSame(command, shown))) continue;
       unfolded.add(part);
       part.toggleAttribute('open', true);

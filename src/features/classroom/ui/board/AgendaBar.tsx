@@ -3,6 +3,7 @@ import { fill } from '../../../../ui/words/index.ts';
 import { agendaWords } from '../../../plans/words/index.ts';
 import { TimeLeft } from '../../../plans/ui/slides/TimeLeft.tsx';
 import type { TabProps } from './tab-props.ts';
+import * as css from './board.module.css';
 
 /** The plan's current item with its clock, and the way to the next one. */
 export function AgendaBar({ locale, board }: TabProps): JSX.Element | null {
@@ -13,7 +14,7 @@ export function AgendaBar({ locale, board }: TabProps): JSX.Element | null {
   const current = fill(w.current, { title: items[at]?.title[locale] ?? w.end });
   const next = fill(w.goOn, { title: items[at + 1]?.title[locale] ?? w.end });
   return (
-    <div class="row agenda-bar" role="group" aria-label={w.plan}>
+    <div class={`row ${css.agendaBar}`} role="group" aria-label={w.plan}>
       <span class="clip" title={current}>
         {current}
       </span>

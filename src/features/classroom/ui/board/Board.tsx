@@ -44,7 +44,7 @@ export default function Board({
   }, [shown]);
   const { code, key } = shown ?? {};
   const teacher = useMemo(() => (code && key ? { code, key } : undefined), [code, key]);
-  if (address === 'unknown') return <p class="none">{commonWords[locale].loading}</p>;
+  if (address === 'unknown') return <p>{commonWords[locale].loading}</p>;
   if (!address) return <HandInBoard {...{ locale, lessons }} />;
   if (!teacher)
     return (

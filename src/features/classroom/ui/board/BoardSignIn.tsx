@@ -6,6 +6,8 @@ import { classWords, ltiWords, peopleWords, termWords } from '../../words/index.
 import { OwnComputer } from '../people/OwnComputer.tsx';
 import { BoardLink } from './settings/BoardLink.tsx';
 import type { TabProps } from './tab-props.ts';
+import * as formsCss from '../../../../ui/controls/forms.module.css';
+import * as peopleCss from '../people/people.module.css';
 
 type Props = Pick<TabProps, 'locale' | 'board'>;
 
@@ -31,7 +33,7 @@ function WayBack({ locale, board }: Props): JSX.Element {
 export function SaveBoardLink({ locale, board }: Props): JSX.Element {
   const w = termWords[locale];
   return (
-    <section class="my-class save-board-link fields">
+    <section class={`${peopleCss.myClass} ${peopleCss.saveBoardLink} ${formsCss.fields}`}>
       <h2>{w.saveLinkFirst}</h2>
       <WayBack {...{ locale, board }} />
       <OwnComputer
@@ -56,7 +58,7 @@ export function BoardSignOut({ locale, board }: Props): JSX.Element {
       </button>
       {state && (
         <Dialog locale={locale} title={w.signOutLabel} onClose={() => setState(undefined)}>
-          <div class="fields">
+          <div class={formsCss.fields}>
             <WayBack {...{ locale, board }} />
             <button
               type="button"

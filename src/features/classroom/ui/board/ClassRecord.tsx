@@ -8,6 +8,8 @@ import { classWords, markWords } from '../../words/index.ts';
 import { saveFile } from '../../../../ui/controls/save-file.ts';
 import type { LessonChoice } from '../teach/LessonOptions.tsx';
 import type { TabProps } from './tab-props.ts';
+import * as css from '../class.module.css';
+import * as resultsTableCss from '../../../../ui/controls/results-table.module.css';
 
 interface Props {
   readonly locale: Locale;
@@ -46,7 +48,7 @@ const byName = (learners: readonly LearnerRow[], locale: Locale): LearnerRow[] =
 export function ClassRecord({ locale, board, lessons }: TabProps): JSX.Element {
   const [isOpen, setOpen] = useState(false);
   return (
-    <details class="record" onToggle={(event) => setOpen(event.currentTarget.open)}>
+    <details class={css.record} onToggle={(event) => setOpen(event.currentTarget.open)}>
       <summary>{classWords[locale].record}</summary>
       {isOpen && (
         <Sheets
@@ -94,9 +96,9 @@ function RecordTable(props: {
     id === folder ? place : fill(w.challengeColumn, { n: place });
   const wasShown = (record: LessonRecord | undefined): boolean => (record?.shown?.length ?? 0) > 0;
   return (
-    <div class="sheet">
-      <div class="scroll">
-        <table class="board">
+    <div class={css.sheet}>
+      <div class={resultsTableCss.scroll}>
+        <table class={resultsTableCss.board}>
           <caption>{caption}</caption>
           <thead>
             <tr>
@@ -116,7 +118,10 @@ function RecordTable(props: {
                   const record = recordOf(row, lesson);
                   const [solved, all] = scoreIn(lesson, record ?? { solved: [] });
                   return (
-                    <td key={lesson.id} class={`num ${record && solved === all && !wasShown(record) ? 'solved' : ''}`}>
+                    <td
+                      key={lesson.id}
+                      class={`num ${record && solved === all && !wasShown(record) ? resultsTableCss.solved : ''}`}
+                    >
                       {record ? `${solved} / ${all}${wasShown(record) ? '*' : ''}` : '–'}
                     </td>
                   );
@@ -126,7 +131,7 @@ function RecordTable(props: {
           </tbody>
         </table>
       </div>
-      <ul class="columns">
+      <ul class={css.columns}>
         {lessons.map((lesson) => (
           <li key={lesson.id}>
             <b>{headingOf(lesson)}</b> {lesson.name[locale]}

@@ -7,6 +7,9 @@ import { deletionOf } from '../../model/term.ts';
 import { classWords } from '../../words/index.ts';
 import { Joining } from './settings/Joining.tsx';
 import type { TabProps } from './tab-props.ts';
+import * as badgeCss from '../../../../ui/controls/badge.module.css';
+import * as css from './board.module.css';
+import * as classCss from '../class.module.css';
 
 /* What the board says about the class on every tab. */
 
@@ -22,8 +25,8 @@ export function ClassCode({ locale, board }: TabProps): JSX.Element {
   return (
     <>
       <button type="button" class="btn s quiet" title={w.invite} aria-haspopup="dialog" onClick={() => setOpen(true)}>
-        <span class="hide-s">{w.code}</span> <span class="code mono">{board.teacher.code}</span>
-        {board.doorOpen.value ? <Icon name="link" size={14} /> : <span class="badge">{w.locked}</span>}
+        <span class="hide-s">{w.code}</span> <span class={`${classCss.code} mono`}>{board.teacher.code}</span>
+        {board.doorOpen.value ? <Icon name="link" size={14} /> : <span class={badgeCss.badge}>{w.locked}</span>}
       </button>
       {isOpen && (
         <Dialog locale={locale} title={w.invite} onClose={() => setOpen(false)}>
@@ -50,7 +53,7 @@ export function TermDate({ locale, board, openTab }: TabProps): JSX.Element | nu
     ...(!isSoon && day.getFullYear() !== new Date(news.now).getFullYear() && { year: 'numeric' }),
   });
   return (
-    <button type="button" class={isSoon ? 'btn s expiring' : 'btn s quiet'} onClick={() => openTab('settings')}>
+    <button type="button" class={isSoon ? `btn s ${css.expiring}` : 'btn s quiet'} onClick={() => openTab('settings')}>
       {fill(hasEnded ? w.deletedOn : w.endsOn, { date })}
     </button>
   );
@@ -62,17 +65,17 @@ export function ConnectionNotices({ locale, board }: Pick<TabProps, 'locale' | '
   return (
     <>
       {board.isReadOnly.value && (
-        <p class="board-notice" role="status">
+        <p class={css.boardNotice} role="status">
           {w.hasEnded}
         </p>
       )}
       {board.isUnsent.value && !board.isReadOnly.value && (
-        <p class="board-notice" role="alert">
+        <p class={css.boardNotice} role="alert">
           {w.unsent}
         </p>
       )}
       {age * 1000 > staleAfter && (
-        <p class="board-notice" role="status">
+        <p class={css.boardNotice} role="status">
           {fill(w.lost, { n: age })}
         </p>
       )}

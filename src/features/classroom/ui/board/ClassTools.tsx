@@ -12,6 +12,8 @@ import { Guesses } from './Guesses.tsx';
 import type { TabProps } from './tab-props.ts';
 import { ShowButton } from './learners/ShowButton.tsx';
 import { itemOf, LessonOptions } from '../teach/LessonOptions.tsx';
+import * as css from './board.module.css';
+import * as formsCss from '../../../../ui/controls/forms.module.css';
 
 /** The teacher's controls for the whole class. */
 export function ClassTools({ locale, board, lessons, playgroundHosts }: TabProps): JSX.Element {
@@ -40,7 +42,7 @@ export function ClassTools({ locale, board, lessons, playgroundHosts }: TabProps
     if (await board.act({ type: 'message', text: text.trim() })) setText('');
   };
   return (
-    <div class="row tools-row class-tools">
+    <div class={`row ${formsCss.toolsRow} ${css.classTools}`}>
       <label>
         <span>{w.pace}</span>{' '}
         <select
@@ -136,7 +138,7 @@ export function ClassTools({ locale, board, lessons, playgroundHosts }: TabProps
 export function PastGuesses({ locale, board, lessons }: TabProps): JSX.Element {
   const [isOpen, setOpen] = useState(false);
   return (
-    <div class="row tools-row class-tools">
+    <div class={`row ${formsCss.toolsRow} ${css.classTools}`}>
       <button type="button" class="btn s" aria-haspopup="dialog" onClick={() => setOpen(true)}>
         {classWords[locale].guesses}
       </button>

@@ -8,6 +8,8 @@ import { classWords } from '../../words/index.ts';
 import { placesInExam } from '../state/tally.ts';
 import { durationOnClock } from './durations.ts';
 import { Places } from './Places.tsx';
+import * as css from './board.module.css';
+import * as projectorCss from '../../../plans/ui/slides/projector.module.css';
 
 interface Props {
   readonly locale: Locale;
@@ -37,7 +39,7 @@ export function ExamProgress({ locale, shift, exam: { since, minutes }, learners
   return (
     <>
       {since !== undefined && (
-        <div class="card exam-clock" role="timer">
+        <div class={`${projectorCss.card} ${css.examClock}`} role="timer">
           {isUp ? (
             <b>{agendaWords[locale].timeUp}</b>
           ) : (

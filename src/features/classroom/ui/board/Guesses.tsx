@@ -12,6 +12,9 @@ import { Icon } from '../../../../ui/controls/icons.tsx';
 import { richText } from '../../../../ui/controls/RichText.tsx';
 import { LessonOptions, type LessonChoice } from '../teach/LessonOptions.tsx';
 import { useFit } from '../../../plans/ui/slides/use-fit.ts';
+import * as css from '../class.module.css';
+import * as formsCss from '../../../../ui/controls/forms.module.css';
+import * as projectorCss from '../../../plans/ui/slides/projector.module.css';
 
 /* How many learners chose each answer to a prediction. No names are shown. */
 
@@ -60,8 +63,8 @@ export function Guesses(props: {
   const { all, reached } = usePredictions(id, learners);
   const step = all.find((each) => each.step.id === chosen)?.step ?? (reached ?? all[0])?.step;
   return (
-    <div class="guesses">
-      <div class="row tools-row">
+    <div>
+      <div class={`row ${formsCss.toolsRow}`}>
         <select aria-label={w.lesson} value={id} onChange={(event) => setId(event.currentTarget.value)}>
           <LessonOptions w={w} lessons={lessons.filter((each) => each.id === each.folder)} />
         </select>
@@ -102,13 +105,13 @@ export function Poll(props: {
   const hasResults = chosen?.hasResults ?? false;
   const next = all[(all.indexOf(prediction) + 1) % all.length]!;
   return (
-    <section class="card poll" ref={card}>
+    <section class={`${projectorCss.card} ${projectorCss.poll}`} ref={card}>
       <h2>
         {fill(w.prediction, { n: prediction.n })}{' '}
         <span class="num">{fill(w.voted, { n: prediction.votes.length, all: learners.length })}</span>
       </h2>
       <Votes {...{ locale, prediction, hasResults }} />
-      <p class="reason">{hasResults ? richText(prediction.question.reason[locale]) : w.vote}</p>
+      <p class={projectorCss.reason}>{hasResults ? richText(prediction.question.reason[locale]) : w.vote}</p>
       <div class="row">
         <button type="button" class="btn s" onClick={() => setChosen({ key: prediction.key, hasResults: !hasResults })}>
           {hasResults ? w.hideResults : w.showResults}
@@ -128,25 +131,25 @@ function Votes(props: { locale: Locale; prediction: Prediction; hasResults: bool
   const { votes, question } = prediction;
   return (
     <>
-      <p class="asks">{richText(question.question[locale])}</p>
-      <ul class={`votes ${hasResults ? '' : 'open'}`}>
+      <p class={projectorCss.asks}>{richText(question.question[locale])}</p>
+      <ul class={`${projectorCss.votes} ${hasResults ? '' : projectorCss.open}`}>
         {Object.entries(question.options).map(([option, words]) => {
           const n = votes.filter((vote) => vote === option).length;
           // An answer that depends on each learner's lab is a function, and marks no option.
           const isAnswer = hasResults && question.answer === option;
           return (
-            <li key={option} class={isAnswer ? 'right' : ''}>
+            <li key={option} class={isAnswer ? css.right : ''}>
               <span>
                 {richText(words[locale])}{' '}
                 {isAnswer && (
-                  <b class="answer-mark">
+                  <b class={css.answerMark}>
                     <Icon name="check" /> {agendaWords[locale].answer}
                   </b>
                 )}
               </span>
               {hasResults && <b class="num">{n}</b>}
               {hasResults && (
-                <span class="portion" style={{ '--share': `${(100 * n) / Math.max(1, votes.length)}%` }} />
+                <span class={css.portion} style={{ '--share': `${(100 * n) / Math.max(1, votes.length)}%` }} />
               )}
             </li>
           );

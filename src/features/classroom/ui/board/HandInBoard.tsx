@@ -21,6 +21,8 @@ import { ShiftTables } from './ShiftTable.tsx';
 import { StepCells } from './learners/StepCells.tsx';
 import type { LessonChoice } from '../teach/LessonOptions.tsx';
 import { OwnComputer } from '../people/OwnComputer.tsx';
+import * as formsCss from '../../../../ui/controls/forms.module.css';
+import * as sharingCss from '../../../../ui/sharing/sharing.module.css';
 
 /** The board of a class without a server: shows what was handed in at once, and checks files by replaying them. */
 export function HandInBoard({ locale, lessons }: { locale: Locale; lessons: readonly LessonChoice[] }): JSX.Element {
@@ -67,14 +69,14 @@ export function HandInBoard({ locale, lessons }: { locale: Locale; lessons: read
   };
   return (
     <div
-      class="fields wide"
+      class={`${formsCss.fields} ${formsCss.wide}`}
       onDragOver={(event) => event.preventDefault()}
       onDrop={(event) => {
         event.preventDefault();
         void take(event.dataTransfer?.files ?? []);
       }}
     >
-      <label class="btn file drop">
+      <label class={`btn ${sharingCss.file} ${formsCss.drop}`}>
         {w.drop}
         <input
           type="file"
@@ -88,7 +90,7 @@ export function HandInBoard({ locale, lessons }: { locale: Locale; lessons: read
         <span>{w.chat}</span>
         <textarea rows={3} value={chat} onInput={(event) => setChat(event.currentTarget.value)} />
       </label>
-      <div class="row wrapping">
+      <div class={`row ${formsCss.wrapping}`}>
         <button type="button" class="btn" onClick={takeChat}>
           {w.codes}
         </button>

@@ -20,6 +20,10 @@ import { ClassCode, ConnectionNotices, TermDate } from './ClassStatus.tsx';
 import { Projector } from './Projector.tsx';
 import type { TabId, TabProps } from './tab-props.ts';
 import { boardTabs } from './tabs.tsx';
+import * as badgeCss from '../../../../ui/controls/badge.module.css';
+import * as css from './board.module.css';
+import * as formsCss from '../../../../ui/controls/forms.module.css';
+import * as tabsCss from '../../../../ui/controls/tabs.module.css';
 
 interface Props extends Omit<TabProps, 'board' | 'exporting' | 'openTab'> {
   readonly teacher: Teacher;
@@ -69,8 +73,8 @@ export function LiveBoard({ teacher, address, onNavigate, ...course }: Props): J
     return (
       <>
         <Projector {...{ locale, board, lessons }} onClose={() => project(false)} />
-        <div class="over-projector">
-          {raised && <p class="board-notice">{raised}</p>}
+        <div class={css.overProjector}>
+          {raised && <p class={css.boardNotice}>{raised}</p>}
           <ConnectionNotices {...{ locale, board }} />
         </div>
       </>
@@ -91,9 +95,9 @@ export function LiveBoard({ teacher, address, onNavigate, ...course }: Props): J
   };
   const props: TabProps = { ...course, board, exporting, openTab };
   return (
-    <div class="live-board" onDragEnter={offerDrop}>
+    <div class={css.liveBoard} onDragEnter={offerDrop}>
       <header>
-        <div class="tabs">
+        <div class={tabsCss.tabs}>
           <Tabs
             label={w.tabsLabel}
             tabs={tabs.map(({ id }) => ({ id, label: w.tabs[id] }))}
@@ -104,14 +108,18 @@ export function LiveBoard({ teacher, address, onNavigate, ...course }: Props): J
         </div>
         {!board.isReadOnly.value &&
           (board.lastingAction('shift')?.shift ? <ExamStatus {...props} /> : <AgendaBar {...props} />)}
-        <div class="row wrapping class-status">
+        <div class={`row ${formsCss.wrapping} ${css.classStatus}`}>
           {raised && selected !== 'live' && (
-            <button type="button" class="btn s expiring" onClick={() => openTab('live')}>
+            <button type="button" class={`btn s ${css.expiring}`} onClick={() => openTab('live')}>
               {raised}
             </button>
           )}
           <ClassCode {...props} />
-          {board.isAssistant ? <span class="badge info">{termWords[locale].assistant}</span> : <TermDate {...props} />}
+          {board.isAssistant ? (
+            <span class={`${badgeCss.badge} ${badgeCss.info}`}>{termWords[locale].assistant}</span>
+          ) : (
+            <TermDate {...props} />
+          )}
           <button type="button" class="btn s" onClick={() => project(true)}>
             {w.big}
           </button>
@@ -120,13 +128,13 @@ export function LiveBoard({ teacher, address, onNavigate, ...course }: Props): J
       </header>
       <ConnectionNotices {...props} />
       {signIn && signIn.isRemembered === undefined && !isLmsKey(signIn.key) && (
-        <div class="board-notice">
+        <div class={css.boardNotice}>
           <OwnComputer w={peopleWords[locale]} isRemembered={undefined} onChange={(isOwn) => board.remember(isOwn)} />
         </div>
       )}
       <div
         id="board-panel"
-        class="board-panel"
+        class={css.boardPanel}
         data-tab={selected}
         role="tabpanel"
         aria-label={w.tabs[selected]}

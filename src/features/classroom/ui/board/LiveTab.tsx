@@ -17,6 +17,7 @@ import { LearnerPanel } from './learners/LearnerPanel.tsx';
 import { LearnerTable } from './learners/LearnerTable.tsx';
 import { RemovedLearners } from './settings/RemovedLearners.tsx';
 import type { TabProps } from './tab-props.ts';
+import * as css from './board.module.css';
 
 /** Whether the window has no room for a learner's panel beside the table. */
 function useIsNarrow(): boolean {
@@ -80,10 +81,10 @@ function Learners({ locale, board, lessons }: TabProps): JSX.Element {
     />
   );
   return (
-    <div class="live-learners" ref={element}>
-      <div class="learner-list">
+    <div class={css.liveLearners} ref={element}>
+      <div class={css.learnerList}>
         {lastRemoved && (
-          <div class="row removal">
+          <div class={`row ${css.removal}`}>
             <RemovedLearners {...{ w, board }} latest={lastRemoved} />
             <button type="button" class="btn s quiet" onClick={() => setLastRemoved(undefined)}>
               {w.dismiss}

@@ -1,6 +1,7 @@
 import type { ComponentChildren, JSX } from 'preact';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
 import { agendaWords } from '../../../plans/words/index.ts';
+import * as projectorCss from '../../../plans/ui/slides/projector.module.css';
 
 /** In a larger class, people share a hexagon. */
 const maxHexagons = 30;
@@ -17,17 +18,17 @@ export function Places({ locale, lines, children }: Props): JSX.Element {
   const people = Math.max(1, Math.ceil(lines.reduce((sum, { count }) => sum + count, 0) / maxHexagons));
   const longest = Math.max(1, ...lines.map(({ count }) => Math.ceil(count / people)));
   return (
-    <section class="card">
+    <section class={projectorCss.card}>
       <h2>
         {w.where} <span>{fill(w.hexagon, { n: people })}</span>
       </h2>
-      <ol class="places" style={{ '--longest': longest }}>
+      <ol class={projectorCss.places} style={{ '--longest': longest }}>
         {lines.map(({ sign, title, count }, i) => (
           <li key={i}>
-            <span class="sign num">{sign}</span>
-            <span class="name">{title}</span>
+            <span class={`${projectorCss.sign} num`}>{sign}</span>
+            <span class={projectorCss.name}>{title}</span>
             <b class="num">{count}</b>
-            <span class="hexagons" aria-hidden="true">
+            <span class={projectorCss.hexagons} aria-hidden="true">
               {Array.from({ length: Math.ceil(count / people) }, (_, n) => (
                 <i key={n} />
               ))}

@@ -3,6 +3,7 @@ import { slidesOf } from '../../../plans/ui/slides/presentation.ts';
 import { agendaWords, planWords } from '../../../plans/words/index.ts';
 import { AgendaEditor, BookletLink } from '../teach/AgendaEditor.tsx';
 import type { TabProps } from './tab-props.ts';
+import * as formsCss from '../../../../ui/controls/forms.module.css';
 
 /** The class's plan, with its slides and handouts. */
 export function PlanTab({ locale, board, lessons, plans }: TabProps): JSX.Element {
@@ -18,7 +19,7 @@ export function PlanTab({ locale, board, lessons, plans }: TabProps): JSX.Elemen
   return (
     <>
       {items.length > 0 && (
-        <div class="row wrapping">
+        <div class={`row ${formsCss.wrapping}`}>
           <a class="btn" href={slidesOf(items[at])} target="swarmbox-slides" onClick={() => board.presentAgenda()}>
             {planWords[locale].slides}
           </a>

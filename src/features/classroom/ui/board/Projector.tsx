@@ -15,6 +15,7 @@ import { Interlude, Screen } from '../../../plans/ui/slides/Screen.tsx';
 import { ExamProgress } from './ExamProgress.tsx';
 import { Places } from './Places.tsx';
 import { JoinPanel } from './settings/JoinPanel.tsx';
+import * as projectorCss from '../../../plans/ui/slides/projector.module.css';
 
 /** The most lines for steps. Beyond that, steps share a line. */
 const maxLines = 7;
@@ -110,7 +111,7 @@ function Progress(props: {
   const all = [...lines, { sign: <Icon name="check" />, title: w.finished, count: finished }];
   return (
     <Places locale={locale} lines={all}>
-      {elsewhere > 0 && <p class="elsewhere">{fill(w.elsewhere, { n: elsewhere })}</p>}
+      {elsewhere > 0 && <p class={projectorCss.elsewhere}>{fill(w.elsewhere, { n: elsewhere })}</p>}
     </Places>
   );
 }

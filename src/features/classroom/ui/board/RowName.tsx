@@ -4,6 +4,7 @@ import { maxNameLength } from '../../../../text/clean-name.ts';
 import { Dialog } from '../../../../ui/controls/Dialog.tsx';
 import type { Locale } from '../../../../ui/words/index.ts';
 import { rosterWords } from '../../words/index.ts';
+import * as formsCss from '../../../../ui/controls/forms.module.css';
 
 interface Props {
   readonly locale: Locale;
@@ -30,7 +31,7 @@ export function RowName({ locale, name, onRename }: Props): JSX.Element {
       </button>
       {typed !== undefined && (
         <Dialog locale={locale} title={title} onClose={() => setTyped(undefined)}>
-          <form method="dialog" class="fields" onSubmit={() => onRename(typed)}>
+          <form method="dialog" class={formsCss.fields} onSubmit={() => onRename(typed)}>
             <label>
               <span>{w.name}</span>
               <input

@@ -17,6 +17,9 @@ import { classWords } from '../../words/index.ts';
 import { Icon } from '../../../../ui/controls/icons.tsx';
 import { saveFile } from '../../../../ui/controls/save-file.ts';
 import { RowName } from './RowName.tsx';
+import * as css from '../class.module.css';
+import * as learnerTableCss from './learners/learner-table.module.css';
+import * as resultsTableCss from '../../../../ui/controls/results-table.module.css';
 
 export interface ShiftRow extends ShiftMarks {
   /** What a live class calls the shift. */
@@ -57,8 +60,8 @@ function ShiftTable<R extends ShiftRow>({ locale, id, rows, onRename }: Props<R>
   return (
     // The table scrolls sideways, and has nothing else that could take the focus.
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
-    <div class="scroll" role="region" aria-label={caption} tabIndex={0}>
-      <table class="board shift-marks">
+    <div class={resultsTableCss.scroll} role="region" aria-label={caption} tabIndex={0}>
+      <table class={`${resultsTableCss.board} ${css.shiftMarks}`}>
         <caption>{caption}</caption>
         <thead>
           <tr>
@@ -113,7 +116,7 @@ function GradeCell(props: { locale: Locale; grade: IncidentGrade | null; working
     );
   const isResolved = grade.verdict === 'resolved';
   return (
-    <td class={isResolved ? 'solved' : isOrdinary(grade.verdict) ? 'mute' : 'stuck'}>
+    <td class={isResolved ? resultsTableCss.solved : isOrdinary(grade.verdict) ? 'mute' : learnerTableCss.stuck}>
       {isResolved && <Icon name="check" size={14} />} {resultText(grade, locale)}
     </td>
   );

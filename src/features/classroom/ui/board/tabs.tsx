@@ -13,6 +13,7 @@ import { LiveTab } from './LiveTab.tsx';
 import { PlanTab } from './PlanTab.tsx';
 import { RemovedLearners } from './settings/RemovedLearners.tsx';
 import type { TabId, TabProps } from './tab-props.ts';
+import * as formsCss from '../../../../ui/controls/forms.module.css';
 
 /** The tabs of a live board. Their IDs appear in its address. */
 export const boardTabs: readonly {
@@ -49,7 +50,7 @@ function SettingsTab(props: TabProps): JSX.Element {
     <>
       <TermSettings {...{ locale, board }} />
       {isLmsKey(board.teacher.key) ? (
-        <section class="fields">
+        <section class={formsCss.fields}>
           <h2>{ltiWords[locale].board.title}</h2>
           <p>{ltiWords[locale].board.access}</p>
         </section>
@@ -60,7 +61,7 @@ function SettingsTab(props: TabProps): JSX.Element {
         </>
       )}
       <ExportClass {...props} />
-      <section class="fields">
+      <section class={formsCss.fields}>
         <h2>{classWords[locale].endOrDelete}</h2>
         <EndClass {...props} />
       </section>

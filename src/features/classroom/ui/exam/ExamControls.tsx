@@ -8,6 +8,8 @@ import { examWords } from '../../words/index.ts';
 import { durationOnClock } from '../board/durations.ts';
 import type { TabProps } from '../board/tab-props.ts';
 import { useRequest } from '../state/use-request.ts';
+import * as formsCss from '../../../../ui/controls/forms.module.css';
+import * as marksCss from '../marks/marks.module.css';
 
 /** Starts an exam, changes its time limit and ends it. */
 export function ExamControls(tab: TabProps): JSX.Element {
@@ -28,10 +30,10 @@ export function ExamControls(tab: TabProps): JSX.Element {
     if (board.news.value) send({ shift: next, ...(minutes !== '' && { minutes: Number(minutes) }) });
   };
   return (
-    <section class="fields">
+    <section class={formsCss.fields}>
       <h2 aria-live="polite">{running ? w.running : w.heading}</h2>
       {running ? <ExamClock {...tab} /> : <p>{w.about}</p>}
-      <form class="row wrapping inputs" onSubmit={submit}>
+      <form class={`row ${formsCss.wrapping} ${marksCss.inputs}`} onSubmit={submit}>
         {!running && <ShiftFields locale={locale} value={choice} onChange={setChoice} />}
         <label>
           <span>{w.limit}</span>
@@ -56,7 +58,7 @@ export function ExamControls(tab: TabProps): JSX.Element {
       {problem && <p role="alert">{problem}</p>}
       {isEnding && (
         <Dialog locale={locale} title={w.end} onClose={() => setEnding(false)}>
-          <form method="dialog" class="fields" onSubmit={() => send({ shift: null })}>
+          <form method="dialog" class={formsCss.fields} onSubmit={() => send({ shift: null })}>
             <ExamClock {...tab} />
             <p>{w.endSure}</p>
             <button class="btn danger">{w.endNow}</button>
@@ -74,7 +76,7 @@ function ExamClock({ locale, board }: TabProps): JSX.Element {
   const [usual, last] = [examDeadline(exam), examDeadline(exam, extra)];
   const now = board.serverTime.value;
   if (usual === undefined || last === undefined) return <p>{w.untimed}</p>;
-  if (now >= last) return <p class="caution">{w.allUp}</p>;
+  if (now >= last) return <p class={marksCss.caution}>{w.allUp}</p>;
   const time = durationOnClock(Math.ceil(((now < usual ? usual : last) - now) / 1000));
   return (
     <p role="timer" class="num">

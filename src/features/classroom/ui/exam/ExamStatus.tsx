@@ -5,6 +5,7 @@ import { examDeadline } from '../../model/exam.ts';
 import { examWords } from '../../words/index.ts';
 import { durationOnClock } from '../board/durations.ts';
 import type { TabProps } from '../board/tab-props.ts';
+import * as boardCss from '../board/board.module.css';
 
 /** Takes the plan's place at the top of the board while an exam is running. */
 export function ExamStatus({ locale, board, openTab }: TabProps): JSX.Element {
@@ -12,7 +13,7 @@ export function ExamStatus({ locale, board, openTab }: TabProps): JSX.Element {
   const deadline = examDeadline(board.lastingAction('shift')!);
   const left = deadline === undefined ? undefined : Math.ceil((deadline - board.serverTime.value) / 1000);
   return (
-    <div class="row agenda-bar">
+    <div class={`row ${boardCss.agendaBar}`}>
       {board.isAssistant ? (
         <span>{w.running}</span>
       ) : (

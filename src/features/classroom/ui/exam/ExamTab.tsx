@@ -10,6 +10,7 @@ import { useGradebook } from '../marks/use-gradebook.ts';
 import { isAway } from '../state/board-order.ts';
 import { ExamControls } from './ExamControls.tsx';
 import { ExtraTime } from './ExtraTime.tsx';
+import * as marksCss from '../marks/marks.module.css';
 
 /** Starts and ends an exam, and shows the results of each one, the latest first. */
 export function ExamTab(tab: TabProps): JSX.Element {
@@ -40,18 +41,18 @@ export function ExamTab(tab: TabProps): JSX.Element {
   return (
     <>
       {board.canLead && (
-        <div class="exam-settings">
+        <div class={marksCss.examSettings}>
           <ExamControls {...tab} />
           <ExtraTime {...tab} />
         </div>
       )}
       {unconfirmed.length > 0 && (
-        <p class="caution" role="alert">
+        <p class={marksCss.caution} role="alert">
           {fill(examWords[locale].tooLate, { names: unconfirmed.join(', ') })}
         </p>
       )}
       {overridden.length > 0 && (
-        <p class="caution">{fill(examWords[locale].overridden, { names: overridden.join(', ') })}</p>
+        <p class={marksCss.caution}>{fill(examWords[locale].overridden, { names: overridden.join(', ') })}</p>
       )}
       <ShiftTables locale={locale} rows={results} />
       {board.canLead && <HandInFiles {...tab} gradebook={gradebook} />}

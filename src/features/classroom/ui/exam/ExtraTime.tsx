@@ -5,6 +5,8 @@ import { maxExamMinutes } from '../../model/exam.ts';
 import { classWords, examWords } from '../../words/index.ts';
 import type { TabProps } from '../board/tab-props.ts';
 import { useRequest } from '../state/use-request.ts';
+import * as formsCss from '../../../../ui/controls/forms.module.css';
+import * as marksCss from '../marks/marks.module.css';
 
 /** Gives individual learners more time than an exam's limit. */
 export function ExtraTime({ locale, board }: TabProps): JSX.Element {
@@ -18,11 +20,11 @@ export function ExtraTime({ locale, board }: TabProps): JSX.Element {
   const set = (id: string, extra: number): void =>
     run(() => board.request('extra-time', { learner: id, minutes: extra }));
   return (
-    <section class="fields">
+    <section class={formsCss.fields}>
       <h2>{w.extra}</h2>
       <p>{w.extraHelp}</p>
       <form
-        class="row wrapping inputs"
+        class={`row ${formsCss.wrapping} ${marksCss.inputs}`}
         onSubmit={(event) => {
           event.preventDefault();
           set(learner, Number(minutes));
@@ -53,7 +55,7 @@ export function ExtraTime({ locale, board }: TabProps): JSX.Element {
         <button class="btn">{w.give}</button>
       </form>
       {problem && <p role="alert">{problem}</p>}
-      <ul class="assignments" aria-live="polite">
+      <ul class={marksCss.assignments} aria-live="polite">
         {learners.map(
           ({ id, name, extraMinutes }) =>
             extraMinutes && (

@@ -6,6 +6,7 @@ import { examWords } from '../../words/index.ts';
 import { durationOnClock } from '../board/durations.ts';
 import type { Learner } from '../state/learner.ts';
 import type { ClassShift } from './class-shift.ts';
+import * as css from '../class.module.css';
 
 interface Props {
   readonly locale: Locale;
@@ -23,7 +24,7 @@ export function ShiftNotes({ locale, learner, openShift }: Props): JSX.Element |
   const exam = learner.shift.value?.id;
   if (exam !== undefined && exam !== openShift?.id)
     return (
-      <p class="note">
+      <p class={css.note}>
         {w.started} <a href={pageAddress(shiftPath(exam))}>{w.goThere}</a>
       </p>
     );
@@ -33,7 +34,7 @@ export function ShiftNotes({ locale, learner, openShift }: Props): JSX.Element |
   return (
     <>
       {left > 0 && left < warnBefore && <p class="vh">{w.almostUp}</p>}
-      {wasRefused && <p class="warn">{w.refused}</p>}
+      {wasRefused && <p class={css.warn}>{w.refused}</p>}
       {isSending ? <p>{w.sending}</p> : received > 0 && <p>{fill(w.received, { n: received })}</p>}
     </>
   );
@@ -44,7 +45,7 @@ export function ExamTimer({ locale, openShift }: Omit<Props, 'learner'>): JSX.El
   const left = openShift?.secondsLeft.value;
   if (!left) return null;
   return (
-    <b role="timer" class={left < warnBefore ? 'num warn' : 'num'}>
+    <b role="timer" class={left < warnBefore ? `num ${css.warn}` : 'num'}>
       {fill(examWords[locale].left, { time: durationOnClock(left) })}
       <small class="hide-s"> {examWords[locale].keepsRunning}</small>
     </b>

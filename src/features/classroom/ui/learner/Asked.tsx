@@ -1,4 +1,5 @@
 import type { ComponentChildren, JSX } from 'preact';
+import * as css from '../class.module.css';
 
 /** A note in the class's bar, with a button for each answer. */
 export function Asked(props: {
@@ -7,7 +8,7 @@ export function Asked(props: {
   choices: readonly (readonly [string, () => void])[];
 }): JSX.Element {
   return (
-    <div class="row note">
+    <div class={`row ${css.note}`}>
       <p class="grow">{props.text}</p>
       <div class="row">
         {props.choices.map(([word, choose]) => (

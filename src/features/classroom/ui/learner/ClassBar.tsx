@@ -15,6 +15,7 @@ import { WorkNotes } from '../people/WorkNotes.tsx';
 import { TeacherText } from '../../../plans/ui/slides/TeacherText.tsx';
 import { Asked } from './Asked.tsx';
 import { NewWindow } from './NewWindow.tsx';
+import * as css from '../class.module.css';
 
 interface Props {
   locale: Locale;
@@ -47,10 +48,10 @@ export function ClassBar({ locale, learner, openShift }: Props): JSX.Element {
     notes.value = notes.value.filter((note) => note.n !== n);
   };
   return (
-    <section class="class-bar" aria-label={fill(w.inClass, { code, name })}>
+    <section class={css.classBar} aria-label={fill(w.inClass, { code, name })}>
       <div class="row">
-        <span class="member hide-s">{fill(w.inClass, { code, name })}</span>
-        <a class="member clip only-s" href={pageAddress('join/')} aria-label={`${pw.myClass}: ${name}`}>
+        <span class={`${css.member} hide-s`}>{fill(w.inClass, { code, name })}</span>
+        <a class={`${css.member} clip only-s`} href={pageAddress('join/')} aria-label={`${pw.myClass}: ${name}`}>
           <b>{name}</b>
         </a>
         {isIn && solved && <span class="mute hide-s">{pw.solved[solved]}</span>}
@@ -76,7 +77,7 @@ export function ClassBar({ locale, learner, openShift }: Props): JSX.Element {
           {isRemembered ? w.leave : pw.signOutLabel}
         </button>
       </div>
-      <div class="notes" role="status">
+      <div class={css.notes} role="status">
         {isLeaving && (
           <Asked
             text={isDeleted ? w.deleted : signOutWarning(pw, learner.member, learner.copy)}
@@ -88,18 +89,18 @@ export function ClassBar({ locale, learner, openShift }: Props): JSX.Element {
             ]}
           />
         )}
-        {hasEnded.value && <p class="note">{w.ended}</p>}
-        {isDeleted && !isLeaving && <p class="note">{w.deleted}</p>}
-        {isRemoved && <p class="note">{w.youWereRemoved}</p>}
-        {isReplaced && <p class="note">{pw.replaced}</p>}
-        {isOnBreak && <p class="note">{pw.onBreak}</p>}
+        {hasEnded.value && <p class={css.note}>{w.ended}</p>}
+        {isDeleted && !isLeaving && <p class={css.note}>{w.deleted}</p>}
+        {isRemoved && <p class={css.note}>{w.youWereRemoved}</p>}
+        {isReplaced && <p class={css.note}>{pw.replaced}</p>}
+        {isOnBreak && <p class={css.note}>{pw.onBreak}</p>}
         {!hasEnded.value && <WorkNotes w={pw} copy={learner.copy} />}
-        {cannotLeave && <p class="warn">{w.noStorage}</p>}
+        {cannotLeave && <p class={css.warn}>{w.noStorage}</p>}
         {(isLate.value || (isIn && openShift?.isDisconnected)) && !isDeleted && !learner.copy.isSolvedUnsent && (
-          <p class="warn">{w.late}</p>
+          <p class={css.warn}>{w.late}</p>
         )}
-        {learner.isShown.value && <p class="note paused">{w.shown}</p>}
-        {isPausedByTeacher.value && <p class="note paused">{w.paused}</p>}
+        {learner.isShown.value && <p class={`${css.note} ${css.paused}`}>{w.shown}</p>}
+        {isPausedByTeacher.value && <p class={`${css.note} ${css.paused}`}>{w.paused}</p>}
         <ShiftNotes {...{ locale, learner, openShift }} />
         {isAskedToType.value && (
           <Asked
@@ -113,7 +114,7 @@ export function ClassBar({ locale, learner, openShift }: Props): JSX.Element {
         )}
         {allowsTyping.value && <Asked text={w.typing} choices={[[w.stopTyping, () => (allowsTyping.value = false)]]} />}
         {shownNotes.toReversed().map(({ n, type, text, title }) => (
-          <div class="row note" key={n}>
+          <div class={`row ${css.note}`} key={n}>
             <p class="grow">
               {type === 'lesson' ? (
                 <>
@@ -140,7 +141,7 @@ export function ClassBar({ locale, learner, openShift }: Props): JSX.Element {
         )}
       </div>
       {isWatching.value && (
-        <div class={`looked ${aside ? 'aside' : ''}`}>
+        <div class={`${css.looked} ${aside ? css.aside : ''}`}>
           <div class="row">
             <h2 class="grow">{w.looked}</h2>
             <button type="button" class="btn s" aria-expanded={!aside} onClick={() => setAside(!aside)}>

@@ -11,6 +11,9 @@ import { commonWords } from '../../../../ui/words/sections/common.ts';
 import { classWords, ltiWords, peopleWords } from '../../words/index.ts';
 import { inBrowser } from '../../../../ui/controls/in-browser.tsx';
 import { MyClass } from '../people/MyClass.tsx';
+import * as css from '../class.module.css';
+import * as formsCss from '../../../../ui/controls/forms.module.css';
+import * as peopleCss from '../people/people.module.css';
 
 /** Joins a class with a code or a personal link. For a member, it's also their home. */
 function Join({ locale }: { locale: Locale }): JSX.Element {
@@ -36,25 +39,25 @@ function Join({ locale }: { locale: Locale }): JSX.Element {
   const inClass = listed.filter((person) => person.member?.code === codeFrom(code));
   const others = listed.filter((person) => !inClass.includes(person));
   const item = (person: Person): JSX.Element => (
-    <li key={`${person.profile} ${person.member?.id}`} class="row wrapping">
+    <li key={`${person.profile} ${person.member?.id}`} class={`row ${formsCss.wrapping}`}>
       <button type="button" class="btn" aria-disabled={isBusy} onClick={() => void form.continueAs(person)}>
         {fill(w.continueAs, { name: person.name })}
       </button>
       {others.includes(person) && <small class="mono">{person.member?.code}</small>}
       {unsent.includes(person.profile) && inClass.includes(person) && (
-        <p class="warn">{fill(pw.leftUnsent, { name: person.name })}</p>
+        <p class={peopleCss.warn}>{fill(pw.leftUnsent, { name: person.name })}</p>
       )}
     </li>
   );
   const isFolded = isHome && current !== undefined;
   const problem = (
-    <p role="alert" class="warn">
+    <p role="alert" class={peopleCss.warn}>
       {form.problem.value}
     </p>
   );
   const fields = (
     <form
-      class="fields"
+      class={formsCss.fields}
       onSubmit={(event) => {
         event.preventDefault();
         void form.submit();
@@ -90,7 +93,7 @@ function Join({ locale }: { locale: Locale }): JSX.Element {
         <small id="name-help">{w.nameHelp}</small>
       </label>
       {!isFolded && problem}
-      <div class="row wrapping">
+      <div class={`row ${formsCss.wrapping}`}>
         <button class="btn primary" aria-disabled={isBusy}>
           {w.join}
         </button>
@@ -110,23 +113,23 @@ function Join({ locale }: { locale: Locale }): JSX.Element {
   );
   if (form.isLaunching.value) return <p role="status">{ltiWords[locale].opening}</p>;
   return (
-    <div class="join-page fields">
+    <div class={`${peopleCss.joinPage} ${formsCss.fields}`}>
       {isHome && current && (
         <>
           <MyClass {...{ locale, member }} onContinue={() => void form.continueAs(pagePerson() ?? current)} />
           <h2>{pw.someoneElse}</h2>
         </>
       )}
-      {board && <p class="warn">{fill(pw.signsTeacherOut, { code: board.code })}</p>}
-      {hasLeftWork && <p class="warn">{pw.someoneLeftUnsent}</p>}
+      {board && <p class={peopleCss.warn}>{fill(pw.signsTeacherOut, { code: board.code })}</p>}
+      {hasLeftWork && <p class={peopleCss.warn}>{pw.someoneLeftUnsent}</p>}
       {inClass.length > 0 && (
-        <div class="people">
+        <div class={css.people}>
           <p>{w.joinedBefore}</p>
           <ul>{inClass.map(item)}</ul>
         </div>
       )}
       {isFolded ? (
-        <details class="join-again">
+        <details class={peopleCss.joinAgain}>
           <summary>{pw.enterCode}</summary>
           {fields}
         </details>
@@ -139,7 +142,7 @@ function Join({ locale }: { locale: Locale }): JSX.Element {
         <p key={text}>{text}</p>
       ))}
       {others.length > 0 && (
-        <details class="people" open={code === ''}>
+        <details class={css.people} open={code === ''}>
           <summary>{w.otherClasses}</summary>
           <ul>{others.map(item)}</ul>
         </details>

@@ -6,6 +6,8 @@ import { newProfile, pagePerson, personNamed, switchTo, type Person } from '../s
 import { reopenPage } from '../../../../ui/storage/course-storage.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
 import { classWords } from '../../words/index.ts';
+import * as css from '../class.module.css';
+import * as formsCss from '../../../../ui/controls/forms.module.css';
 
 interface Props {
   readonly locale: Locale;
@@ -32,10 +34,10 @@ export function PersonBar({ locale, isAssignment }: Props): JSX.Element {
     else void handTo(personNamed(name) ?? { profile: newProfile(), name });
   };
   return (
-    <section class="class-bar person-bar" aria-label={w.whoseWork}>
+    <section class={`${css.classBar} ${css.personBar}`} aria-label={w.whoseWork}>
       <details>
         <summary>{person ? fill(w.workingAs, { name: person.name }) : w.sharing}</summary>
-        <form class="fields" onSubmit={submit}>
+        <form class={formsCss.fields} onSubmit={submit}>
           <p>{w.ownWork}</p>
           <label>
             <span>{w.ownName}</span>

@@ -13,11 +13,12 @@ import { ClassBar } from './ClassBar.tsx';
 import { LinkBar } from './LinkBar.tsx';
 import { OutsideBar } from './OutsideBar.tsx';
 import { PersonBar } from './PersonBar.tsx';
+import * as appCss from '../../../../ui/layout/app.module.css';
 
 /** Shows a bar between the top bar and the page. Returns a function that removes it. */
 function showBar(bar: JSX.Element): () => void {
   const place = document.createElement('div');
-  document.querySelector('.stage')!.before(place);
+  document.querySelector(`.${appCss.stage}`)!.before(place);
   render(bar, place);
   return () => {
     render(null, place);

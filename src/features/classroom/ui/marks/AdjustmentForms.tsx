@@ -8,6 +8,8 @@ import { useRequest } from '../state/use-request.ts';
 import { dateValue, endOfMinute, momentText, timeValue } from '../term/dates.ts';
 import { DueAfterEnd } from '../term/DueAfterEnd.tsx';
 import { DueFields } from './DueFields.tsx';
+import * as formsCss from '../../../../ui/controls/forms.module.css';
+import * as css from './marks.module.css';
 
 /** Null takes an adjustment back. */
 export type AdjustmentChange = { readonly due: number | null } | { readonly override: Override | null };
@@ -33,8 +35,8 @@ export function OverrideForm({ locale, entry, onSave }: Props): JSX.Element {
     run(() => onSave({ override: { score: isExcused ? 'excused' : Number(score), reason } }));
   };
   return (
-    <form class="fields adjustment" onSubmit={submit}>
-      <div class="row wrapping inputs">
+    <form class={`${formsCss.fields} ${css.adjustment}`} onSubmit={submit}>
+      <div class={`row ${formsCss.wrapping} ${css.inputs}`}>
         <label>
           <span>{fill(w.scoreOutOf, { n: outOf(entry) })}</span>
           <input
@@ -49,7 +51,7 @@ export function OverrideForm({ locale, entry, onSave }: Props): JSX.Element {
           />
         </label>
       </div>
-      <label class="tick">
+      <label class={formsCss.tick}>
         <input type="checkbox" checked={isExcused} onChange={(event) => setExcused(event.currentTarget.checked)} />
         {w.excuse}
       </label>
@@ -66,7 +68,7 @@ export function OverrideForm({ locale, entry, onSave }: Props): JSX.Element {
       </label>
       <small>{w.overrideHelp}</small>
       {problem && <p role="alert">{problem}</p>}
-      <div class="row wrapping">
+      <div class={`row ${formsCss.wrapping}`}>
         <button class="btn primary">{w.save}</button>
         {override && (
           <button type="button" class="btn" onClick={() => run(() => onSave({ override: null }))}>
@@ -96,13 +98,13 @@ export function ExtensionForm(props: Props & { classDue: number; endsAt: number 
     if (due > classDue) run(() => onSave({ due }));
   };
   return (
-    <form class="fields adjustment" onSubmit={submit}>
+    <form class={`${formsCss.fields} ${css.adjustment}`} onSubmit={submit}>
       <DueFields w={w} value={fields} onChange={setFields} />
       <DueAfterEnd {...{ locale, endsAt }} due={chosen} />
-      {entry.override && <p class="caution">{w.extensionOverridden}</p>}
+      {entry.override && <p class={css.caution}>{w.extensionOverridden}</p>}
       {isTooEarly && <p role="alert">{fill(w.notLater, { date: momentText(classDue) })}</p>}
       {problem && <p role="alert">{problem}</p>}
-      <div class="row wrapping">
+      <div class={`row ${formsCss.wrapping}`}>
         <button class="btn primary">{w.save}</button>
         {entry.isExtended && (
           <button type="button" class="btn" onClick={() => run(() => onSave({ due: null }))}>

@@ -11,6 +11,8 @@ import { LessonOptions } from '../teach/LessonOptions.tsx';
 import { dateValue, endOfMinute, timeValue } from '../term/dates.ts';
 import { DueAfterEnd } from '../term/DueAfterEnd.tsx';
 import { DueFields } from './DueFields.tsx';
+import * as formsCss from '../../../../ui/controls/forms.module.css';
+import * as css from './marks.module.css';
 
 interface Props extends TabProps {
   readonly assignments: readonly Assignment[];
@@ -50,7 +52,7 @@ export function AssignmentForm({
   };
   return (
     <form
-      class="fields"
+      class={formsCss.fields}
       onSubmit={(event) => {
         event.preventDefault();
         save({ due, points: points === '' ? null : Number(points) });
@@ -66,7 +68,7 @@ export function AssignmentForm({
         </label>
       )}
       {!edited && folder === '' && (
-        <div class="row wrapping">
+        <div class={`row ${formsCss.wrapping}`}>
           <ShiftFields locale={locale} value={shift} onChange={setShift} />
         </div>
       )}
@@ -74,7 +76,7 @@ export function AssignmentForm({
         <>
           <DueFields w={w} value={{ date, time }} onChange={setDue} />
           {due !== null && due < now && (
-            <p role="status" class="caution">
+            <p role="status" class={css.caution}>
               {w.duePassed}
             </p>
           )}
@@ -95,10 +97,10 @@ export function AssignmentForm({
         <small id="points-help">{w.pointsHelp}</small>
       </label>
       {isLmsKey(board.teacher.key) && (
-        <p class="caution">{ltiWords[locale].board[edited ? 'ownMaximum' : 'assigning']}</p>
+        <p class={css.caution}>{ltiWords[locale].board[edited ? 'ownMaximum' : 'assigning']}</p>
       )}
       {problem && <p role="alert">{problem}</p>}
-      <div class="row wrapping">
+      <div class={`row ${formsCss.wrapping}`}>
         <button class="btn primary">{edited ? w.save : w.assignNow}</button>
         {edited && (
           <button type="button" class="btn" onClick={() => save({ isWithdrawn: true })}>

@@ -1,6 +1,7 @@
 import type { JSX } from 'preact';
 import { fill } from '../../../../ui/words/index.ts';
 import type { MarkWords } from '../../words/index.ts';
+import * as formsCss from '../../../../ui/controls/forms.module.css';
 
 /** The values of the two inputs. An empty date means no deadline. */
 interface Due {
@@ -20,7 +21,7 @@ export function DueFields({
 }): JSX.Element {
   return (
     <>
-      <div class="row wrapping">
+      <div class={`row ${formsCss.wrapping}`}>
         <label>
           <span>{w.dueDate}</span>
           <input

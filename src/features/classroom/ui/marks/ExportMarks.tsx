@@ -15,6 +15,8 @@ import {
 } from '../../model/marks/gradebook-csv.ts';
 import { classWords, markWords } from '../../words/index.ts';
 import { statusText } from './mark-text.ts';
+import * as formsCss from '../../../../ui/controls/forms.module.css';
+import * as css from './marks.module.css';
 
 interface Props {
   readonly locale: Locale;
@@ -25,7 +27,7 @@ interface Props {
 }
 
 const tick = (label: string, isChecked: boolean, onChange: (isChecked: boolean) => void): JSX.Element => (
-  <label class="tick">
+  <label class={formsCss.tick}>
     <input type="checkbox" checked={isChecked} onChange={(event) => onChange(event.currentTarget.checked)} />
     {label}
   </label>
@@ -56,7 +58,7 @@ export function ExportMarks({ locale, code, assignments, rows, moment }: Props):
   const fileName = (kind: string): string =>
     `${[code, kind, only?.replace('/', '-'), !countsLateWork && 'on-time'].filter(Boolean).join('-')}.csv`;
   const offer = (kind: keyof typeof w.csv, csv: () => string, help: string): JSX.Element => (
-    <div class="field">
+    <div class={formsCss.field}>
       <button type="button" class="btn" onClick={() => saveFile(fileName(kind), csv(), 'text/csv')}>
         {w.csv[kind]}
       </button>
@@ -65,7 +67,7 @@ export function ExportMarks({ locale, code, assignments, rows, moment }: Props):
   );
   const hasExcused = entries.some(({ override }) => override?.score === 'excused');
   return (
-    <div class="fields">
+    <div class={formsCss.fields}>
       {assignments.length > 1 && (
         <label>
           <span>{w.exportWhat}</span>
@@ -79,11 +81,11 @@ export function ExportMarks({ locale, code, assignments, rows, moment }: Props):
           </select>
         </label>
       )}
-      {unsettled > 0 && <p class="caution">{fill(w.unsettled, { n: unsettled })}</p>}
+      {unsettled > 0 && <p class={css.caution}>{fill(w.unsettled, { n: unsettled })}</p>}
       {tick(w.countLate, countsLateWork, setCountsLateWork)}
       {tick(w.missingAsZero, hasZeros, setHasZeros)}
       {offer('marks', sheet, w.sheetHelp)}
-      <p role="status" class={empty > 0 ? 'caution' : ''}>
+      <p role="status" class={empty > 0 ? css.caution : ''}>
         {table.lines.length === 0 ? w.noMarksYet : empty > 0 ? w.oneAtATime : w.noEmptyCells}
       </p>
       {table.lines.length > 0 && empty === 0 && (
@@ -96,7 +98,7 @@ export function ExportMarks({ locale, code, assignments, rows, moment }: Props):
               `${fill(w.moodleHelp, { column })} ${hasExcused ? w.moodleExcused : ''}`,
             )}
           {unknown.length > 0 && (
-            <p class="caution">
+            <p class={css.caution}>
               {unknown.length < rows.length ? fill(w.notInMoodle, { column, names: unknown.join(', ') }) : w.noMoodle}
             </p>
           )}

@@ -7,6 +7,7 @@ import { classWords, markWords } from '../../words/index.ts';
 import { detailsOf } from '../people/describe.ts';
 import { momentText } from '../term/dates.ts';
 import { MarkView } from './MarkView.tsx';
+import * as css from './marks.module.css';
 
 interface Props {
   readonly locale: Locale;
@@ -23,7 +24,7 @@ export function GradebookTable({ locale, assignments, rows, moment, onAssignment
   const w = markWords[locale];
   const namesakes = new Set(rows.flatMap(({ name }) => (name === unnumbered(name) ? [] : unnumbered(name))));
   return (
-    <div class="gradebook">
+    <div class={css.gradebook}>
       <table aria-label={w.gradebook} style={{ '--columns': assignments.length }}>
         <thead>
           <tr>

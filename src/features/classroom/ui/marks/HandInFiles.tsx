@@ -11,6 +11,9 @@ import { FileQueue } from '../state/file-queue.ts';
 import type { Polled } from '../state/polled.ts';
 import { useRequest } from '../state/use-request.ts';
 import { addFiles, type FileOutcome } from './add-files.ts';
+import * as formsCss from '../../../../ui/controls/forms.module.css';
+import * as css from './marks.module.css';
+import * as sharingCss from '../../../../ui/sharing/sharing.module.css';
 
 /** Takes hand-in files that are dropped anywhere on the page, and lists those that the class has. */
 export function HandInFiles({ gradebook, ...tab }: TabProps & { readonly gradebook: Polled<Gradebook> }): JSX.Element {
@@ -51,14 +54,14 @@ export function HandInFiles({ gradebook, ...tab }: TabProps & { readonly gradebo
   });
   const { files = [], rows = [], assignments = [] } = gradebook.answer ?? {};
   return (
-    <section class="fields hand-in-files">
+    <section class={`${formsCss.fields} ${css.handInFiles}`}>
       <h2>{w.files}</h2>
       <p>{w.filesHelp}</p>
-      <label class="tick">
+      <label class={formsCss.tick}>
         <input type="checkbox" checked={isOnTime} onChange={(event) => setOnTime(event.currentTarget.checked)} />
         {w.filesOnTime}
       </label>
-      <label class="btn file drop">
+      <label class={`btn ${sharingCss.file} ${formsCss.drop}`}>
         {classWords[locale].drop}
         <input
           type="file"
@@ -73,7 +76,7 @@ export function HandInFiles({ gradebook, ...tab }: TabProps & { readonly gradebo
       <FileProgress {...{ locale, queue }} />
       <div role="status" tabIndex={-1} ref={status}>
         {outcomes.map((outcome, i) => (
-          <p key={i} class={outcome.choices ? 'row wrapping caution' : ''}>
+          <p key={i} class={outcome.choices ? `row ${formsCss.wrapping} ${css.caution}` : ''}>
             {outcome.message}
             {outcome.choices?.map(({ person, choose }) => (
               <button
@@ -97,7 +100,7 @@ export function HandInFiles({ gradebook, ...tab }: TabProps & { readonly gradebo
       {files.length > 0 && (
         <details>
           <summary>{fill(w.storedFiles, { n: files.length })}</summary>
-          <ul class="assignments">
+          <ul class={css.assignments}>
             {files.map((stored) => (
               <li key={JSON.stringify(stored)}>
                 <b>{stored.file}</b>

@@ -14,6 +14,7 @@ import { homeworkKey, homeworkOf } from '../state/homework.ts';
 import type { Polled } from '../state/polled.ts';
 import { momentText } from '../term/dates.ts';
 import { MarkView } from './MarkView.tsx';
+import * as css from './marks.module.css';
 
 interface Props {
   readonly locale: Locale;
@@ -48,7 +49,7 @@ export function HomeworkList({ locale, token }: Props): JSX.Element {
       entries.length > 0 && (
         <>
           <h3>{w[group]}</h3>
-          <ul class="assignments">
+          <ul class={css.assignments}>
             {entries.map((entry) => {
               const { item, path, title, due, override, isExam } = entry;
               return (
@@ -64,7 +65,7 @@ export function HomeworkList({ locale, token }: Props): JSX.Element {
                     </small>
                   )}
                   {isExam && isToDo && (
-                    <small class="caution">
+                    <small class={css.caution}>
                       {exam?.endsAt === undefined ? w.examNow : fill(w.examUntil, { date: momentText(exam.endsAt) })}
                     </small>
                   )}
@@ -77,9 +78,9 @@ export function HomeworkList({ locale, token }: Props): JSX.Element {
     );
   };
   return (
-    <div class="homework">
+    <div class={css.homework}>
       {polled.hasFailed.value && (
-        <p role="status" class="caution">
+        <p role="status" class={css.caution}>
           {w.outdated}
         </p>
       )}

@@ -12,6 +12,8 @@ import { ExtensionForm, OverrideForm, type AdjustmentChange } from './Adjustment
 import { scoreText, statusText } from './mark-text.ts';
 import { WorkLab, type OpenedWork } from './WorkLab.tsx';
 import { WorkPanel } from './WorkPanel.tsx';
+import * as formsCss from '../../../../ui/controls/forms.module.css';
+import * as css from './marks.module.css';
 
 interface Props {
   readonly locale: Locale;
@@ -34,7 +36,7 @@ export function LearnerMarks({ assignments, ...props }: Props & { assignments: r
   return (
     <>
       <p class="mute">{detailsOf(row)}</p>
-      <ul class="assignments">
+      <ul class={css.assignments}>
         {assignments.map((assignment) => (
           <Item key={assignment.item} {...props} assignment={assignment} onOpenLab={setWork} />
         ))}
@@ -92,7 +94,7 @@ function Item({
       {mark?.grades?.map((grade, i) => (
         <small key={i}>{`${i + 1}. ${gradeText(grade, locale)}`}</small>
       ))}
-      <div class="row wrapping" ref={buttons}>
+      <div class={`row ${formsCss.wrapping}`} ref={buttons}>
         {board.canLead && opener('changeMark')}
         {board.canLead && assignment.due !== undefined && opener('extend')}
         {hasLab && (

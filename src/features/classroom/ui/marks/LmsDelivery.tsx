@@ -4,6 +4,9 @@ import type { Gradebook, LmsStatus } from '../../model/marks/assignments.ts';
 import { classWords, ltiWords } from '../../words/index.ts';
 import { DeleteButton } from '../board/settings/DeleteButton.tsx';
 import { useRequest } from '../state/use-request.ts';
+import * as formsCss from '../../../../ui/controls/forms.module.css';
+import * as css from './lms-delivery.module.css';
+import * as marksCss from './marks.module.css';
 
 interface Props {
   readonly locale: Locale;
@@ -27,9 +30,9 @@ export function LmsDelivery({ locale, book, lms: { name, waiting, ungraded }, re
   const hasProblems = groups.some(({ kind }) => kind !== 'sending');
   const delivered = ungraded.length > 0 ? w.othersDelivered : w.delivered;
   return (
-    <div class="lms-delivery">
+    <div class={css.lmsDelivery}>
       {ungraded.length > 0 && <p class="mute">{fill(w.ungraded, { titles: ungraded.map(titleOf).join(', ') })}</p>}
-      <p role="status" class={hasProblems ? 'caution' : 'mute'}>
+      <p role="status" class={hasProblems ? marksCss.caution : 'mute'}>
         {fill(waiting.length > 0 ? w.waiting : delivered, { n: waiting.length, name })}{' '}
         {!hasProblems && `${w.noZeros} ${w.appears}`}
       </p>
@@ -53,7 +56,7 @@ export function LmsDelivery({ locale, book, lms: { name, waiting, ungraded }, re
           </details>
         ))}
       {hasProblems && (
-        <div class="row wrapping">
+        <div class={`row ${formsCss.wrapping}`}>
           <button type="button" class="btn" onClick={() => run(() => request('resend'))}>
             {w.resend}
           </button>

@@ -18,6 +18,7 @@ import { HandInFiles } from './HandInFiles.tsx';
 import { LearnerMarks } from './LearnerMarks.tsx';
 import { LmsDelivery } from './LmsDelivery.tsx';
 import { useGradebook } from './use-gradebook.ts';
+import * as formsCss from '../../../../ui/controls/forms.module.css';
 
 type Open =
   | { readonly is: 'export' }
@@ -76,7 +77,7 @@ export function MarksTab(tab: TabProps): JSX.Element {
   };
   return (
     <>
-      <div class="row wrapping">
+      <div class={`row ${formsCss.wrapping}`}>
         {canLead && (
           <button type="button" class="btn primary" ref={assignButton} onClick={() => setOpen({ is: 'form' })}>
             {w.assign}
@@ -107,7 +108,7 @@ export function MarksTab(tab: TabProps): JSX.Element {
       )}
       {assignments.length > 0 && table}
       {canLead && assignments.length < book.assignments.length && (
-        <div class="row wrapping">
+        <div class={`row ${formsCss.wrapping}`}>
           {w.withdrawn}
           {book.assignments
             .filter(({ isWithdrawn }) => isWithdrawn)

@@ -10,6 +10,8 @@ import type { Locale } from '../../../../ui/words/index.ts';
 import { commonWords } from '../../../../ui/words/sections/common.ts';
 import { projectWords } from '../../../../ui/words/sections/project.ts';
 import { markWords } from '../../words/index.ts';
+import * as goalCss from '../../../../ui/lesson/goal/goal.module.css';
+import * as css from './marks.module.css';
 
 const icons = { met: 'check', open: 'circle', failed: 'cross' } as const;
 
@@ -45,9 +47,9 @@ export function WorkChecks({ locale, checks }: { locale: Locale; checks: LatestC
       {hasDrills(step) && !isTest && <p>{w.untested}</p>}
       {step.checks.length === 0 && <p>{w.noChecks}</p>}
       {rows.length > 0 && (
-        <ul class="checks">
+        <ul class={goalCss.checks}>
           {rows.map(({ words, state, reason, output }, i) => (
-            <li key={i} class={state === 'met' ? 'ok' : 'no'} data-state={state}>
+            <li key={i} class={state === 'met' ? goalCss.ok : goalCss.no} data-state={state}>
               <Icon name={icons[state]} size={14} />
               <span>
                 <span class="vh">{states[state]} </span>
@@ -60,7 +62,7 @@ export function WorkChecks({ locale, checks }: { locale: Locale; checks: LatestC
         </ul>
       )}
       {step.checks.some(({ question }) => question) && <p class="mute">{w.noAnswers}</p>}
-      {diverged && <p class="caution">{w.diverged}</p>}
+      {diverged && <p class={css.caution}>{w.diverged}</p>}
     </>
   );
 }

@@ -5,6 +5,7 @@ import { readProjectFolder } from '../../../../ui/project/collect-files.ts';
 import type { ProjectFiles } from '../../../../ui/project/own-files.ts';
 import { fill } from '../../../../ui/words/index.ts';
 import { markWords } from '../../words/index.ts';
+import * as css from './marks.module.css';
 
 /** A project's files, as they are at the moment that the lab shows. Its terminal has no trace of what the editor saved. */
 export function WorkFiles({ folder }: { folder: string }): JSX.Element {
@@ -19,7 +20,7 @@ export function WorkFiles({ folder }: { folder: string }): JSX.Element {
   const title = fill(w.files, { folder });
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- It scrolls, so the keyboard must reach it.
-    <section class="work-files" aria-label={title} tabIndex={0}>
+    <section class={css.workFiles} aria-label={title} tabIndex={0}>
       <h3>{title}</h3>
       {files !== undefined && entries.length === 0 && (
         <p class="mute">{files === 'too large' ? w.tooManyFiles : w.noFiles}</p>

@@ -8,6 +8,8 @@ import type { BoardState } from '../state/board.ts';
 import { useLearnerWork, type LearnerWork } from './use-learner-work.ts';
 import { WorkChecks } from './WorkChecks.tsx';
 import type { OpenedWork } from './WorkLab.tsx';
+import * as formsCss from '../../../../ui/controls/forms.module.css';
+import * as css from './marks.module.css';
 
 interface Props {
   readonly locale: Locale;
@@ -46,8 +48,8 @@ export function WorkPanel({ locale, board, learner, assignment: { item, title },
   const work = useLearnerWork(board, learner, item, testsNow);
   const { lab, lesson } = work;
   return (
-    <section class="learner-work" aria-label={`${w.show}: ${title[locale]}`}>
-      <div class="row wrapping">
+    <section class={css.learnerWork} aria-label={`${w.show}: ${title[locale]}`}>
+      <div class={`row ${formsCss.wrapping}`}>
         <p role="status">{statusOf(work, testsNow, locale)}</p>
         {(testsNow || (work.is === 'checked' && work.checks.needsTest)) && (
           <button type="button" class="btn s" aria-pressed={testsNow} onClick={() => setTestsNow(!testsNow)}>

@@ -3,6 +3,7 @@ import type { JSX } from 'preact';
 import { copyText } from '../../../../ui/controls/clipboard.ts';
 import { QrCode } from '../../../../ui/controls/QrCode.tsx';
 import type { PeopleWords } from '../../words/index.ts';
+import * as formsCss from '../../../../ui/controls/forms.module.css';
 
 interface Props {
   readonly w: PeopleWords;
@@ -16,7 +17,7 @@ export function CopyLink({ w, link, foldsCode }: Props): JSX.Element {
   const [isCopied, setCopied] = useState<boolean>();
   const code = <QrCode text={link} label={w.qr} />;
   return (
-    <div class="fields">
+    <div class={formsCss.fields}>
       <input
         class="mono"
         readOnly
@@ -24,7 +25,7 @@ export function CopyLink({ w, link, foldsCode }: Props): JSX.Element {
         value={link}
         onFocus={(event) => event.currentTarget.select()}
       />
-      <div class="row wrapping">
+      <div class={`row ${formsCss.wrapping}`}>
         <button type="button" class="btn" onClick={() => void copyText(link).then(setCopied)}>
           {w.copyLink}
         </button>

@@ -18,6 +18,8 @@ import { OwnComputer } from './OwnComputer.tsx';
 import { OwnLink } from './OwnLink.tsx';
 import { signOutWarning } from './sign-out-warning.ts';
 import { WorkNotes } from './WorkNotes.tsx';
+import * as formsCss from '../../../../ui/controls/forms.module.css';
+import * as css from './people.module.css';
 
 interface Props {
   readonly locale: Locale;
@@ -72,19 +74,19 @@ export function MyClass({ locale, member, onContinue }: Props): JSX.Element {
     </>
   );
   return (
-    <section class="my-class fields" aria-labelledby="my-class">
+    <section class={`${css.myClass} ${formsCss.fields}`} aria-labelledby="my-class">
       <h2 id="my-class">{w.myClass}</h2>
       <p>
         <b>{fill(cw.inClass, { code: member.code, name: who.name })}</b>
       </p>
       <div role="status">
-        {(!isNew || absence) && <p class={absence && 'warn'}>{state()}</p>}
+        {(!isNew || absence) && <p class={absence && css.warn}>{state()}</p>}
         <WorkNotes {...{ w, copy }} />
-        {isUnstored && <p class="warn">{cw.noStorage}</p>}
+        {isUnstored && <p class={css.warn}>{cw.noStorage}</p>}
       </div>
       {isNew && link}
       <OwnComputer {...{ w, isRemembered }} onChange={(isOwn) => change((person) => remember(person, isOwn))} />
-      <div class="row wrapping">
+      <div class={`row ${formsCss.wrapping}`}>
         <button type="button" class="btn primary" onClick={() => void copy.exchange([]).then(onContinue)}>
           {fill(cw.continueAs, { name: who.name })}
         </button>

@@ -2,6 +2,7 @@ import { useId } from 'preact/hooks';
 import type { JSX } from 'preact';
 import type { PeopleWords } from '../../words/index.ts';
 import { Asked } from '../learner/Asked.tsx';
+import * as formsCss from '../../../../ui/controls/forms.module.css';
 
 interface Props {
   readonly w: PeopleWords;
@@ -24,8 +25,8 @@ export function OwnComputer({ w, isRemembered, onChange }: Props): JSX.Element {
       />
     );
   return (
-    <div class="field">
-      <label class="tick">
+    <div class={formsCss.field}>
+      <label class={formsCss.tick}>
         <input
           type="checkbox"
           checked={isRemembered}

@@ -15,6 +15,7 @@ import { CopyLink } from './CopyLink.tsx';
 import { detailsOf } from './describe.ts';
 import { PersonDialog, type Task } from './PersonDialog.tsx';
 import { RosterImport } from './RosterImport.tsx';
+import * as css from './people.module.css';
 
 /** The teacher's list of everyone in a class, with their personal links. */
 export function People({ locale, board }: { locale: Locale; board: BoardState }): JSX.Element {
@@ -72,9 +73,9 @@ export function People({ locale, board }: { locale: Locale; board: BoardState })
   const isOffered = { rename: board.canLead, merge: board.canLead && rows.length > 1, replace: true, remove: true };
   const tasks = (['rename', 'merge', 'replace', 'remove'] as const).filter((task) => isOffered[task]);
   return (
-    <div class="people-tab">
+    <div class={css.peopleTab}>
       <p>{rows.length > 0 ? w.intro : w.nobody}</p>
-      {isOnlyHere && <p class="warn">{classWords[locale].onlyHere}</p>}
+      {isOnlyHere && <p class={css.warn}>{classWords[locale].onlyHere}</p>}
       {board.canLead && <RosterImport {...{ locale, board }} onDone={(text) => setSaid({ text, takesFocus: true })} />}
       {rows.length > 0 && (
         <button type="button" class="btn" onClick={saveAll}>
@@ -82,7 +83,7 @@ export function People({ locale, board }: { locale: Locale; board: BoardState })
         </button>
       )}
       {rows.length > 0 && (
-        <table class="people-table">
+        <table class={css.peopleTable}>
           <caption>{fill(w.count, { n: rows.length })}</caption>
           <thead>
             <tr>
@@ -108,7 +109,7 @@ export function People({ locale, board }: { locale: Locale; board: BoardState })
           </tbody>
         </table>
       )}
-      <div class="people-status">
+      <div class={css.peopleStatus}>
         <p role="status" tabIndex={-1} ref={status}>
           {said?.text}
         </p>

@@ -8,6 +8,8 @@ import { rosterWords } from '../../words/index.ts';
 import type { BoardState } from '../state/board.ts';
 import { problemText } from '../state/use-request.ts';
 import { detailsOf } from './describe.ts';
+import * as formsCss from '../../../../ui/controls/forms.module.css';
+import * as css from './people.module.css';
 
 const routes = { rename: 'edit-learner', merge: 'merge', replace: 'replace-link', remove: 'remove' } as const;
 export type Task = keyof typeof routes;
@@ -57,7 +59,7 @@ export function PersonDialog({ locale, board, task, row, rows, onClose }: Props)
   return (
     <Dialog locale={locale} title={`${w[task].action}: ${row.name}`} onClose={() => onClose(result.current)}>
       <form
-        class="fields"
+        class={formsCss.fields}
         onSubmit={(event) => {
           event.preventDefault();
           void submit(event.currentTarget);
@@ -86,7 +88,7 @@ export function PersonDialog({ locale, board, task, row, rows, onClose }: Props)
             </select>
           </label>
         )}
-        <p role="alert" class="warn">
+        <p role="alert" class={css.warn}>
           {problem}
         </p>
         <button class={task === 'rename' ? 'btn primary' : 'btn danger'} aria-disabled={isBusy}>

@@ -12,6 +12,9 @@ import { RosterDraft } from '../state/roster-draft.ts';
 import { problemText } from '../state/use-request.ts';
 import { detailsOf } from './describe.ts';
 import { SheetLayout } from './SheetLayout.tsx';
+import * as formsCss from '../../../../ui/controls/forms.module.css';
+import * as marksCss from '../marks/marks.module.css';
+import * as css from './people.module.css';
 
 const countNew = (outcomes: readonly RosterOutcome[]): number =>
   outcomes.filter(({ status }) => status === 'new').length;
@@ -58,9 +61,9 @@ export function RosterImport({
     setBusy(false);
   };
   return (
-    <details ref={details} class="roster">
+    <details ref={details} class={css.roster}>
       <summary>{w.importRoster}</summary>
-      <div class="fields">
+      <div class={formsCss.fields}>
         <p>{w.rosterHelp}</p>
         <label>
           <span>{w.file}</span>
@@ -88,7 +91,7 @@ export function RosterImport({
         <button type="button" class="btn" onClick={() => void draft.open(new Blob([pasted]))}>
           {w.preview}
         </button>
-        <p role="alert" class="warn">
+        <p role="alert" class={css.warn}>
           {draft.question ? inSheet(unnamed?.name ?? '', w[draft.question]) : problem}
         </p>
         {legacy && (
@@ -123,7 +126,7 @@ export function RosterImport({
         </p>
         {preview && (
           <>
-            {unread.length > 0 && <p class="caution">{fill(w.unreadSheets, { names: unread.join(', ') })}</p>}
+            {unread.length > 0 && <p class={marksCss.caution}>{fill(w.unreadSheets, { names: unread.join(', ') })}</p>}
             {preview.skipped.length > 0 && (
               <p>
                 {fill(w.skipped, {
@@ -131,7 +134,7 @@ export function RosterImport({
                 })}
               </p>
             )}
-            <table class="people-table" aria-label={w.preview}>
+            <table class={css.peopleTable} aria-label={w.preview}>
               <thead>
                 <tr>
                   {[w.name, w.details, w.change].map((title) => (
@@ -145,7 +148,7 @@ export function RosterImport({
                 {preview.outcomes.map(({ status, name }, i) => (
                   <tr key={`${status} ${name}`}>
                     <th scope="row">
-                      <label class="tick">
+                      <label class={formsCss.tick}>
                         <input
                           type="checkbox"
                           checked={!leftOut.includes(i)}
@@ -164,7 +167,7 @@ export function RosterImport({
                 ))}
               </tbody>
             </table>
-            <div class="row wrapping">
+            <div class={`row ${formsCss.wrapping}`}>
               <button type="button" class="btn primary" aria-disabled={isBusy} onClick={() => void confirm(preview)}>
                 {w.importNow}
               </button>

@@ -4,6 +4,9 @@ import { fields, hasNames, type Field } from '../../model/roster/columns.ts';
 import { columnsFor, columnsOf, filled, unusedColumns, type Column, type Layout } from '../../model/roster/layout.ts';
 import type { Sheet } from '../../model/roster/sheet.ts';
 import { rosterWords } from '../../words/index.ts';
+import * as formsCss from '../../../../ui/controls/forms.module.css';
+import * as marksCss from '../marks/marks.module.css';
+import * as css from './people.module.css';
 
 interface Props {
   readonly locale: Locale;
@@ -21,7 +24,7 @@ const labelOf = ({ title, sample }: Column): string => clip(title) + (sample ? `
 export function SheetLayout({ locale, sheet, layout, isOneOfMany, onChange }: Props): JSX.Element {
   const w = rosterWords[locale];
   const tick = (label: string, option: 'isIncluded' | 'includesHiddenRows' | 'isSection'): JSX.Element => (
-    <label class="tick">
+    <label class={formsCss.tick}>
       <input
         type="checkbox"
         checked={layout[option] ?? false}
@@ -35,19 +38,19 @@ export function SheetLayout({ locale, sheet, layout, isOneOfMany, onChange }: Pr
     layout.header === undefined ? labelOf(column) : clip(column.title),
   );
   return (
-    <fieldset class="fields sheet-layout">
+    <fieldset class={`${formsCss.fields} ${css.sheetLayout}`}>
       <legend>{isOneOfMany ? fill(sheet.isHidden ? w.hiddenSheet : w.sheet, { name: sheet.name }) : w.columns}</legend>
       {isOneOfMany && tick(w.includeSheet, 'isIncluded')}
       {layout.isIncluded && (
         <>
           <ColumnChoices {...{ locale, sheet, layout, onChange }} />
           {hasNames(layout.columns) && layout.guessed.length > 0 && (
-            <p class="caution">
+            <p class={marksCss.caution}>
               {fill(w.guessed, { fields: layout.guessed.map((field) => w.fields[field]).join(', ') })}
             </p>
           )}
           {hasNames(layout.columns) && unused.length > 0 && (
-            <p class="caution">{fill(w.unusedColumns, { columns: unused.join(', ') })}</p>
+            <p class={marksCss.caution}>{fill(w.unusedColumns, { columns: unused.join(', ') })}</p>
           )}
           {hidden.length > 0 && tick(fill(w.includeHidden, { n: hidden.length }), 'includesHiddenRows')}
           {isOneOfMany && tick(w.sheetIsSection, 'isSection')}
@@ -73,7 +76,7 @@ function ColumnChoices({ locale, sheet, layout, onChange }: Omit<Props, 'isOneOf
     });
   };
   return (
-    <div class="column-choices">
+    <div class={css.columnChoices}>
       <label>
         <span>{w.headerRow}</span>
         <select

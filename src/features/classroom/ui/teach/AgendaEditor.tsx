@@ -11,6 +11,8 @@ import { classWords } from '../../words/index.ts';
 import { Icon } from '../../../../ui/controls/icons.tsx';
 import { itemOf, LessonOptions, type LessonChoice } from './LessonOptions.tsx';
 import type { PlanChoice } from '../../../plans/model/agenda.ts';
+import * as css from '../class.module.css';
+import * as formsCss from '../../../../ui/controls/forms.module.css';
 
 interface Props {
   readonly locale: Locale;
@@ -76,10 +78,10 @@ export function AgendaEditor({ locale, lessons, plans, agenda, now, onChange: sa
     if (!items[to]) return;
     onChange(withSwap(agenda, Math.min(from, to)));
     // The focus goes with the item, so that the same key moves it further.
-    list.current?.children[to]?.querySelector<HTMLElement>(`.${button}`)?.focus();
+    list.current?.children[to]?.querySelector<HTMLElement>(`[data-move=${button}]`)?.focus();
   };
   return (
-    <div class="agenda-editor">
+    <div class={css.agendaEditor}>
       <ol ref={list} tabIndex={-1}>
         {items.map((item, i) => {
           const title = lessons.find(({ folder }) => folder === item.folder)?.title ?? item.title[locale];
@@ -87,12 +89,12 @@ export function AgendaEditor({ locale, lessons, plans, agenda, now, onChange: sa
             onChange({ ...agenda, items: items.with(i, { ...item, ...changes }) });
           return (
             <li key={i} aria-current={isLive && i === agenda.at ? 'step' : undefined}>
-              <span class="num when">{timeOf(i)}</span>
-              <span class="what">
+              <span class={`num ${css.when}`}>{timeOf(i)}</span>
+              <span class={css.what}>
                 {isLive ? (
                   <button
                     type="button"
-                    class="link"
+                    class={css.link}
                     aria-label={fill(w.goTo, { title })}
                     onClick={() => onChange({ items, at: i })}
                   >
@@ -104,10 +106,11 @@ export function AgendaEditor({ locale, lessons, plans, agenda, now, onChange: sa
                 {item.steps && <small>{fill(w.someSteps, { n: item.steps.length })}</small>}
               </span>
               <ItemFields {...{ locale, item, title }} onChange={change} />
-              <span class="moves">
+              <span class={css.moves}>
                 <button
                   type="button"
-                  class="btn s quiet up"
+                  class="btn s quiet"
+                  data-move="up"
                   aria-label={fill(w.up, { title })}
                   aria-disabled={i === 0}
                   onClick={() => move(i, i - 1, 'up')}
@@ -116,7 +119,8 @@ export function AgendaEditor({ locale, lessons, plans, agenda, now, onChange: sa
                 </button>
                 <button
                   type="button"
-                  class="btn s quiet down"
+                  class="btn s quiet"
+                  data-move="down"
                   aria-label={fill(w.down, { title })}
                   aria-disabled={i === items.length - 1}
                   onClick={() => move(i, i + 1, 'down')}
@@ -136,7 +140,7 @@ export function AgendaEditor({ locale, lessons, plans, agenda, now, onChange: sa
           );
         })}
       </ol>
-      <p class="row wrapping">
+      <p class={`row ${formsCss.wrapping}`}>
         <span role="status">{canUndo && fill(w.dropped, { title: dropped.title })}</span>
         {canUndo && (
           <button type="button" class="btn s" ref={undoButton} onClick={() => undo(dropped)}>
@@ -190,7 +194,7 @@ function ItemFields(props: {
   // Up to two hours, in fives.
   const lengths = [...new Set([...Array.from({ length: 24 }, (_, i) => 5 * (i + 1)), item.minutes])];
   return (
-    <span class="settings">
+    <span class={css.settings}>
       {item.who && (
         <select
           aria-label={fill(w.formatOf, { title })}

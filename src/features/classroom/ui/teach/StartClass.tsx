@@ -16,6 +16,8 @@ import { keepServerPassword, serverPassword } from '../state/server-password.ts'
 import { useRequest } from '../state/use-request.ts';
 import { dateValue, endOfMinute } from '../term/dates.ts';
 import { LastDayField } from '../term/LastDayField.tsx';
+import * as formsCss from '../../../../ui/controls/forms.module.css';
+import * as sharingCss from '../../../../ui/sharing/sharing.module.css';
 
 interface Props {
   readonly locale: Locale;
@@ -66,7 +68,7 @@ export function StartClass({ locale, server, items, lesson }: Props): JSX.Elemen
   };
   return (
     <form
-      class="fields"
+      class={formsCss.fields}
       onSubmit={(event) => {
         event.preventDefault();
         if (server) run(start);
@@ -102,11 +104,11 @@ export function StartClass({ locale, server, items, lesson }: Props): JSX.Elemen
         </label>
       )}
       {problem && <p role="alert">{problem}</p>}
-      <div class="row wrapping">
+      <div class={`row ${formsCss.wrapping}`}>
         <button class="btn primary" aria-disabled={!server || isBusy}>
           {classWords[locale].startLive}
         </button>
-        <label class="btn file">
+        <label class={`btn ${sharingCss.file}`}>
           {w.import}
           <input type="file" class="vh" onChange={(event) => importFrom(event.currentTarget)} />
         </label>

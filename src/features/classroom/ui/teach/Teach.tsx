@@ -15,6 +15,8 @@ import { filePassage, findSecrets } from '../../../../sharing/secrets/index.ts';
 import { SecretsGate } from '../../../../ui/sharing/SecretsGate.tsx';
 import { QrCode } from '../../../../ui/controls/QrCode.tsx';
 import { inBrowser } from '../../../../ui/controls/in-browser.tsx';
+import * as boxCss from '../../../../ui/controls/box.module.css';
+import * as formsCss from '../../../../ui/controls/forms.module.css';
 
 interface Props {
   readonly locale: Locale;
@@ -32,7 +34,7 @@ function Teach({ locale, lessons, plans, copy }: Props): JSX.Element {
   const server = useServerInfo();
   const running = ownClasses();
   return (
-    <div class="fields">
+    <div class={formsCss.fields}>
       <PlanPicker {...{ locale, lessons, plans, items }} onChange={setItems} />
       <label>
         <span>{items.length > 0 ? w.lessonOfLink : w.lesson}</span>
@@ -41,11 +43,11 @@ function Teach({ locale, lessons, plans, copy }: Props): JSX.Element {
           <option value="">{w.freeLab}</option>
         </select>
       </label>
-      <section class="box">
+      <section class={boxCss.box}>
         <header>
           <h2>{w.live}</h2>
         </header>
-        <div class="in fields">
+        <div class={`${boxCss.inside} ${formsCss.fields}`}>
           <p>{w.liveText}</p>
           {server && running.length > 0 && (
             <>
@@ -111,11 +113,11 @@ function LinkMaker(props: {
   /** The most characters for which a phone still reads the QR code from the back of a room. */
   const fitsCode = link.length < 1000;
   return (
-    <section class="box">
+    <section class={boxCss.box}>
       <header>
         <h2>{w.link}</h2>
       </header>
-      <div class="in fields">
+      <div class={`${boxCss.inside} ${formsCss.fields}`}>
         <p>{w.linkText}</p>
         {steps.length > 0 && (
           <label>

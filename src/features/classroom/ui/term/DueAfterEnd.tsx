@@ -2,6 +2,7 @@ import type { JSX } from 'preact';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
 import { markWords } from '../../words/index.ts';
 import { dateText } from './dates.ts';
+import * as marksCss from '../marks/marks.module.css';
 
 interface Props {
   readonly locale: Locale;
@@ -13,7 +14,7 @@ interface Props {
 export function DueAfterEnd({ locale, due, endsAt = Infinity }: Props): JSX.Element | null {
   if (!due || due <= endsAt) return null;
   return (
-    <p role="status" class="caution">
+    <p role="status" class={marksCss.caution}>
       {fill(markWords[locale].dueAfterLastDay, { due: dateText(due), date: dateText(endsAt) })}
     </p>
   );

@@ -5,6 +5,7 @@ import { exportClass, type TransferOptions } from '../../model/archive.ts';
 import { termWords } from '../../words/index.ts';
 import type { TabProps } from '../board/tab-props.ts';
 import { dateValue } from './dates.ts';
+import * as formsCss from '../../../../ui/controls/forms.module.css';
 
 /** Saves the whole class as one file. */
 export function ExportClass({ locale, board, exporting }: TabProps): JSX.Element {
@@ -19,7 +20,7 @@ export function ExportClass({ locale, board, exporting }: TabProps): JSX.Element
     );
   };
   return (
-    <section class="fields">
+    <section class={formsCss.fields}>
       <h2>{w.archive}</h2>
       <p>{w.exportHelp}</p>
       <button type="button" class="btn" aria-disabled={isBusy} onClick={() => run(save, w.exported)}>

@@ -4,6 +4,7 @@ import { fill, type Locale } from '../../../../ui/words/index.ts';
 import { day } from '../../model/term.ts';
 import { termWords } from '../../words/index.ts';
 import { dateText, dateValue } from './dates.ts';
+import * as formsCss from '../../../../ui/controls/forms.module.css';
 
 interface Props {
   readonly locale: Locale;
@@ -18,7 +19,7 @@ export function LastDayField({ locale, now, maxDays, value, onInput }: Props): J
   const w = termWords[locale];
   const [help, latest] = [useId(), now + maxDays * day];
   return (
-    <div class="field">
+    <div class={formsCss.field}>
       <label>
         <span>{w.lastDay}</span>
         <input

@@ -12,6 +12,7 @@ import { dateValue, endOfMinute } from './dates.ts';
 import { DueAfterEnd } from './DueAfterEnd.tsx';
 import { LastDayField } from './LastDayField.tsx';
 import { TermText } from './TermText.tsx';
+import * as formsCss from '../../../../ui/controls/forms.module.css';
 
 interface Props {
   readonly locale: Locale;
@@ -36,7 +37,7 @@ export function TermSettings({ locale, board }: Props): JSX.Element | null {
   };
   return (
     <>
-      <form class="fields" onSubmit={save}>
+      <form class={formsCss.fields} onSubmit={save}>
         <h2>{w.heading}</h2>
         <p role="status">
           <TermText {...{ locale, term, hasEnded }} />{' '}
@@ -67,13 +68,13 @@ function DeletionDay(props: Props & { deleteAt: number | undefined; earliest: nu
     run(() => board.request('term', { deleteAt: time }).then(() => setTyped(undefined)));
   return (
     <form
-      class="fields"
+      class={formsCss.fields}
       onSubmit={(event) => {
         event.preventDefault();
         save(endOfMinute(value));
       }}
     >
-      <div class="field">
+      <div class={formsCss.field}>
         <label>
           <span>{w.deletionDay}</span>
           <input
@@ -89,7 +90,7 @@ function DeletionDay(props: Props & { deleteAt: number | undefined; earliest: nu
         <small id={help}>{w.deletionDayHelp}</small>
       </div>
       {problem && <p role="alert">{problem}</p>}
-      <div class="row wrapping">
+      <div class={`row ${formsCss.wrapping}`}>
         <button class="btn">{w.scheduleDeletion}</button>
         {deleteAt !== undefined && (
           <button type="button" class="btn quiet" onClick={() => save(null)}>

@@ -6,6 +6,8 @@ import { fill, type Locale } from '../../../../ui/words/index.ts';
 import type { Incident } from '../../model/incident.ts';
 import { incidentDebriefWords } from '../../words/index.ts';
 import type { Answer } from './use-answer.ts';
+import * as boxCss from '../../../../ui/controls/box.module.css';
+import * as css from './incident-review.module.css';
 
 interface Props {
   incident: Incident;
@@ -24,12 +26,12 @@ export function CauseQuestion({
   const toggle = (cause: string): void =>
     setChosen(chosen.includes(cause) ? chosen.filter((each) => each !== cause) : [...(n > 1 ? chosen : []), cause]);
   return (
-    <div class="cause-question">
+    <div class={css.causeQuestion}>
       <h1 id="_top">{w.title}</h1>
       <fieldset>
         <legend>{n > 1 ? fill(w.chooseSeveral, { n }) : w.chooseOne}</legend>
         {incident.suspects.map(({ cause, title }) => (
-          <label key={cause} class="box">
+          <label key={cause} class={boxCss.box}>
             <input
               type={n > 1 ? 'checkbox' : 'radio'}
               name="cause"
@@ -68,7 +70,7 @@ export function AnswerVerdict({
     ...wrong.map(({ title }) => fill(w.wrong, { title: title[locale] })),
   ];
   return (
-    <p class={isRight ? 'answer-verdict right' : 'answer-verdict'}>
+    <p class={isRight ? `${css.answerVerdict} ${css.right}` : css.answerVerdict}>
       <Icon name={isRight ? 'check' : 'cross'} size={14} />
       <span>{richText(sentences.join(' '))}</span>
     </p>

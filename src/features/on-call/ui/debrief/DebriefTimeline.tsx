@@ -9,6 +9,9 @@ import { CommandWords } from '../../../../ui/controls/CommandWords.tsx';
 import { Icon } from '../../../../ui/controls/icons.tsx';
 import { richText } from '../../../../ui/controls/RichText.tsx';
 import { MarkerGlyph, TrafficGraph } from '../TrafficGraph.tsx';
+import * as badgeCss from '../../../../ui/controls/badge.module.css';
+import * as boxCss from '../../../../ui/controls/box.module.css';
+import * as css from './incident-review.module.css';
 
 interface Props {
   debrief: Debrief;
@@ -28,11 +31,11 @@ export function DebriefTimeline(props: Props): JSX.Element {
   const { events, periods, pagedAt } = debrief;
   const markers = events.map((event) => ({ at: event.at, kind: markerOf(event) }));
   return (
-    <section class="box">
+    <section class={boxCss.box}>
       <header>
         <h2>{w.timeline}</h2>
-        <span class="aside grow">{w.withFailures}</span>
-        <span class="aside signs hide-s" aria-hidden="true">
+        <span class={`${boxCss.aside} grow`}>{w.withFailures}</span>
+        <span class={`${boxCss.aside} ${css.signs} hide-s`} aria-hidden="true">
           {(['looked', 'changed', 'revealed'] as const).map((kind) => (
             <span key={kind}>
               <MarkerGlyph kind={kind} />
@@ -42,17 +45,17 @@ export function DebriefTimeline(props: Props): JSX.Element {
         </span>
       </header>
       <TrafficGraph {...{ locale, periods, markers }} origin={pagedAt} />
-      <ol class="events">
+      <ol class={css.events}>
         {foldLooks(events).map((row, index) =>
           row.kind === 'looks' ? (
             <li key={index}>
               <details>
-                <summary class="event">
-                  <span class="when">{clockTime(row.at - pagedAt)}</span>
-                  <span class="sign">
+                <summary class={css.event}>
+                  <span class={css.when}>{clockTime(row.at - pagedAt)}</span>
+                  <span class={css.sign}>
                     <MarkerGlyph kind="looked" size={14} />
                   </span>
-                  <span class="what">{fill(w.events.looks, { n: row.events.length })}</span>
+                  <span class={css.what}>{fill(w.events.looks, { n: row.events.length })}</span>
                   <Icon name="down" size={14} />
                 </summary>
                 <ol>
@@ -68,7 +71,7 @@ export function DebriefTimeline(props: Props): JSX.Element {
         )}
       </ol>
       {neverShown(debrief, locale).map((text) => (
-        <p class="never-shown" key={text}>
+        <p class={css.neverShown} key={text}>
           {text}
         </p>
       ))}
@@ -82,12 +85,12 @@ function EventRow({ debrief, locale, onReplay, event }: Props & { event: Debrief
   const time = clockTime(event.at - debrief.pagedAt);
   const revealed = event.kind === 'activity' ? event.revealed : [];
   return (
-    <li class={revealed.length > 0 ? 'event revealing' : 'event'}>
-      <span class="when">{time}</span>
-      <span class="sign">
+    <li class={revealed.length > 0 ? `${css.event} ${css.revealing}` : css.event}>
+      <span class={css.when}>{time}</span>
+      <span class={css.sign}>
         <MarkerGlyph kind={markerOf(event)} size={14} />
       </span>
-      <div class="what">
+      <div class={css.what}>
         {event.kind === 'activity' && <span class="vh">{w.signs[signOf(event)]}: </span>}
         {text !== undefined && (
           <span>
@@ -96,15 +99,15 @@ function EventRow({ debrief, locale, onReplay, event }: Props & { event: Debrief
           </span>
         )}
         {typed !== undefined && (
-          <pre class="typed">
+          <pre class={css.typed}>
             <CommandWords line={printable(typed)} />
           </pre>
         )}
-        {place !== undefined && <span class="place">{place}</span>}
-        {note !== undefined && <span class="outcome">{note}</span>}
+        {place !== undefined && <span class={css.place}>{place}</span>}
+        {note !== undefined && <span class={css.outcome}>{note}</span>}
         {revealed.map(({ fault, line }) => (
           <Fragment key={fault}>
-            <span class="badge">{revealedLabel(debrief, fault, locale)}</span>
+            <span class={badgeCss.badge}>{revealedLabel(debrief, fault, locale)}</span>
             <Evidence line={line} pattern={debrief.incident.faults[fault]!.evidence} />
           </Fragment>
         ))}
@@ -130,7 +133,7 @@ function Evidence({ line, pattern }: { line: string; pattern: RegExp }): JSX.Ele
   const start = Math.max(0, line.search(pattern));
   const end = start + (line.match(pattern)?.[0].length ?? 0);
   return (
-    <pre class="evidence">
+    <pre class={css.evidence}>
       {printable(line.slice(0, start))}
       <mark>{printable(line.slice(start, end))}</mark>
       {printable(line.slice(end))}

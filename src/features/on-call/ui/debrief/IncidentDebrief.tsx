@@ -20,6 +20,10 @@ import { SecretsGate } from '../../../../ui/sharing/SecretsGate.tsx';
 import { secretWords } from '../../../../ui/words/sections/secret.ts';
 import { DebriefTimeline } from './DebriefTimeline.tsx';
 import { ShortestPath } from './ShortestPath.tsx';
+import * as badgeCss from '../../../../ui/controls/badge.module.css';
+import * as boxCss from '../../../../ui/controls/box.module.css';
+import * as css from './incident-review.module.css';
+import * as proseCss from '../../../../ui/lesson/text/prose.module.css';
 
 interface Props {
   locale: Locale;
@@ -64,16 +68,16 @@ export function IncidentDebrief({
   if (!answer && ended.incident.suspects.length > 0)
     return <CauseQuestion incident={ended.incident} locale={locale} onAnswer={setAnswer} />;
   return (
-    <div class="incident-review">
+    <div class={css.incidentReview}>
       <Heading {...{ debrief, locale, answer, sideEffects }} />
-      <div class="columns">
+      <div class={css.columns}>
         <DebriefTimeline {...{ debrief, locale, onReplay }} />
-        <div class="advice">
-          <section class="box">
+        <div class={css.advice}>
+          <section class={boxCss.box}>
             <header>
               <h2>{w.looseEnds.title}</h2>
             </header>
-            <ul class="in oddities">
+            <ul class={`${boxCss.inside} ${css.oddities}`}>
               {looseEnds
                 .map((each) => looseEndText(each, locale))
                 .map((text) => (
@@ -87,12 +91,12 @@ export function IncidentDebrief({
             </ul>
           </section>
           <ShortestPath {...{ debrief, locale, onWatch }} />
-          <section class="box">
+          <section class={boxCss.box}>
             <header>
               <h2>{w.prevention}</h2>
             </header>
             {faults.map(({ cause, prevention, lesson }) => (
-              <div class="in" key={cause}>
+              <div class={boxCss.inside} key={cause}>
                 <p>{richText(prevention[locale])}</p>
                 {lessons[lesson] && (
                   <a href={lessons[lesson].href} target={lessons[lesson].target}>
@@ -101,7 +105,7 @@ export function IncidentDebrief({
                 )}
               </div>
             ))}
-            <div class="acts">
+            <div class={css.acts}>
               <SecretsGate locale={locale} found={secrets} advice={secretWords[locale].doNotShare}>
                 {() => (
                   <button type="button" class="btn s" onClick={save}>
@@ -113,11 +117,11 @@ export function IncidentDebrief({
             </div>
           </section>
           {oddities.length > 0 && (
-            <section class="box">
+            <section class={boxCss.box}>
               <header>
                 <h2>{w.oddities}</h2>
               </header>
-              <ul class="in oddities">
+              <ul class={`${boxCss.inside} ${css.oddities}`}>
                 {oddities.map((text) => (
                   <li key={text.en}>{richText(text[locale])}</li>
                 ))}
@@ -154,11 +158,19 @@ function Heading({
     <header>
       <div class="grow">
         <div class="row">
-          <span class={!resolved ? 'badge bad' : sideEffects ? 'badge warn' : 'badge ok'}>
+          <span
+            class={
+              !resolved
+                ? `${badgeCss.badge} ${badgeCss.bad}`
+                : sideEffects
+                  ? `${badgeCss.badge} ${badgeCss.warn}`
+                  : `${badgeCss.badge} ${badgeCss.ok}`
+            }
+          >
             <Icon name={resolved ? 'check' : 'cross'} />
             {resolved ? withQuality(w.resolved, sideEffects, locale) : w.notResolved}
           </span>
-          <span class="eyebrow">
+          <span class={proseCss.eyebrow}>
             {fill(w.eyebrow, { number: id.seed, difficulty: incidentWords[locale].difficulties[id.difficulty] })}
           </span>
         </div>
@@ -177,7 +189,7 @@ function Heading({
           </Fragment>
         ))}
       </div>
-      <dl class="stats">
+      <dl class={css.stats}>
         {debriefStats(debrief, locale).map(({ name, value }) => (
           <div key={name}>
             <dt>{name}</dt>

@@ -6,6 +6,7 @@ import { preference } from '../../../../ui/storage/preferences.ts';
 import type { Locale } from '../../../../ui/words/index.ts';
 import { incidentDebriefWords } from '../../words/index.ts';
 import { Icon } from '../../../../ui/controls/icons.tsx';
+import * as css from './incident-review.module.css';
 
 interface Props {
   locale: Locale;
@@ -26,7 +27,7 @@ export function NextSteps({ locale, difficulty, lessonSteps, onRetry }: Props): 
     location.assign(id ? `#incident=${formatIncidentId(id)}` : location.pathname);
   };
   return (
-    <div class="ways-on">
+    <div class={css.waysOn}>
       <button type="button" class="btn" onClick={onRetry}>
         {w.tryAgain}
       </button>

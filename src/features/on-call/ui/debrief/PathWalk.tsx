@@ -17,6 +17,8 @@ import { IncidentLayout } from '../IncidentLayout.tsx';
 import { IncidentPanel } from '../IncidentPanel.tsx';
 import { PhoneSummary } from '../PhoneSummary.tsx';
 import { useIncidentLab } from '../use-incident-lab.ts';
+import * as css from '../incident.module.css';
+import * as incidentReviewCss from './incident-review.module.css';
 
 interface Props {
   locale: Locale;
@@ -77,7 +79,7 @@ export function PathWalk({ locale, ended: { incident, lab }, onBack }: Props): J
         eyebrow={`${fill(number, { n: incident.id.seed })} · ${w.path}`}
         hasHints={false}
       />
-      <section class="incident-goal path-walk" aria-label={w.path}>
+      <section class={`${css.incidentGoal} ${incidentReviewCss.pathWalk}`} aria-label={w.path}>
         <div role="status">
           <h2>{next ? fill(w.walk.step, { n: done + 1, all: commands.length }) : w.path}</h2>
           <p>{next ? richText(next.purpose[locale]) : attempt.ended ? w.walk.resolved : w.walk.done}</p>

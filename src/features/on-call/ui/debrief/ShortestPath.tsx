@@ -5,6 +5,9 @@ import { incidentDebriefWords } from '../../words/index.ts';
 import { CommandWords } from '../../../../ui/controls/CommandWords.tsx';
 import { Icon } from '../../../../ui/controls/icons.tsx';
 import { richText } from '../../../../ui/controls/RichText.tsx';
+import * as badgeCss from '../../../../ui/controls/badge.module.css';
+import * as boxCss from '../../../../ui/controls/box.module.css';
+import * as css from './incident-review.module.css';
 
 /** A command that is repeated on several hosts is listed once. */
 function withHosts(commands: PathStep['commands']): { line: string; hosts: string[] }[] {
@@ -27,12 +30,14 @@ export function ShortestPath(props: {
   const w = incidentDebriefWords[locale];
   const { paths } = debrief;
   return (
-    <section class="box">
+    <section class={boxCss.box}>
       <header>
         <h2 class="grow">{w.path}</h2>
-        <span class="aside">{fill(w.commands, { n: paths.flat().flatMap(({ commands }) => commands).length })}</span>
+        <span class={boxCss.aside}>
+          {fill(w.commands, { n: paths.flat().flatMap(({ commands }) => commands).length })}
+        </span>
       </header>
-      <div class="in shortest-path">
+      <div class={`${boxCss.inside} ${css.shortestPath}`}>
         {paths.map((steps, index) => (
           <Fragment key={index}>
             {paths.length > 1 && <h3>{fill(w.cause, { n: index + 1 })}</h3>}
@@ -40,14 +45,14 @@ export function ShortestPath(props: {
               {steps.map(({ commands, purpose, wasMissed }, i) => (
                 <li key={i}>
                   {withHosts(commands).map(({ line, hosts }, n) => (
-                    <div class="command" key={n}>
-                      <pre class="typed">
+                    <div class={css.command} key={n}>
+                      <pre class={css.typed}>
                         <CommandWords line={line} />
                       </pre>
-                      <span class="place">{fill(w.onHost, { host: hosts.join(', ') })}</span>
+                      <span class={css.place}>{fill(w.onHost, { host: hosts.join(', ') })}</span>
                     </div>
                   ))}
-                  {richText(purpose[locale])} {wasMissed && <span class="badge">{w.missed}</span>}
+                  {richText(purpose[locale])} {wasMissed && <span class={badgeCss.badge}>{w.missed}</span>}
                 </li>
               ))}
             </ol>
@@ -55,7 +60,7 @@ export function ShortestPath(props: {
         ))}
       </div>
       {onWatch && (
-        <div class="acts">
+        <div class={css.acts}>
           <button type="button" class="btn s" onClick={onWatch}>
             <Icon name="play" size={14} />
             {w.watch}

@@ -12,6 +12,7 @@ import { fromText } from '../../../../sharing/index.ts';
 import { joinSecrets, secretsInLab, type FoundSecret } from '../../../../sharing/secrets/index.ts';
 import { SecretsGate } from '../../../../ui/sharing/SecretsGate.tsx';
 import { secretWords } from '../../../../ui/words/sections/secret.ts';
+import * as formsCss from '../../../../ui/controls/forms.module.css';
 
 interface Props {
   locale: Locale;
@@ -62,7 +63,7 @@ function NameForm({ locale, progress, leftOut }: Props & { leftOut: readonly num
     saveFile(`${['shift', progress.shift.seed, ...words].join('-')}.txt`, progress.handInFile(name, leftOut));
   };
   return (
-    <form class="fields" onSubmit={save}>
+    <form class={formsCss.fields} onSubmit={save}>
       <p>{w.handInText}</p>
       <label>
         <span>{w.name}</span>

@@ -8,6 +8,9 @@ import { OnCallPage } from '../OnCallPage.tsx';
 import { StartSafariNote } from '../StartSafariNote.tsx';
 import { HandInForm } from './HandInForm.tsx';
 import { ShiftHeading } from './ShiftHeading.tsx';
+import * as formsCss from '../../../../ui/controls/forms.module.css';
+import * as css from '../on-call.module.css';
+import * as shiftCss from './shift.module.css';
 
 interface Props {
   locale: Locale;
@@ -23,7 +26,7 @@ export function ShiftBriefing({ locale, progress, setting, onNext }: Props): JSX
   const last = progress.finished.at(-1);
   return (
     <OnCallPage>
-      <div class="on-call-notice shift">
+      <div class={`${css.onCallNotice} ${shiftCss.shift}`}>
         <ShiftHeading {...{ locale, progress }} />
         {last ? (
           <p>
@@ -51,7 +54,7 @@ export function ShiftBriefing({ locale, progress, setting, onNext }: Props): JSX
         ) : setting ? (
           <p>{w.automatic}</p>
         ) : (
-          <div class="fields">
+          <div class={formsCss.fields}>
             <label>
               <span>{w.link}</span>
               <input class="mono" readOnly value={location.href} onFocus={(event) => event.currentTarget.select()} />

@@ -16,6 +16,7 @@ import { IncidentReplay } from '../IncidentReplay.tsx';
 import { OnCallPage, useFocusOnChange } from '../OnCallPage.tsx';
 import { IncidentDebrief } from '../debrief/IncidentDebrief.tsx';
 import { PathWalk } from '../debrief/PathWalk.tsx';
+import * as css from './shift.module.css';
 
 interface Props {
   locale: Locale;
@@ -49,7 +50,7 @@ export function ShiftDebrief({ locale, store, incident, lab, lessonTitles, onBac
   );
   return (
     <OnCallPage>
-      <div class="shift-review">
+      <div class={css.shiftReview}>
         <button type="button" class="btn" onClick={onBack}>
           <Icon name="back" size={14} />
           {w.backToResult}

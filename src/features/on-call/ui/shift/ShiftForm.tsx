@@ -4,6 +4,7 @@ import { generatorVersion, maxSeed } from '../../model/id.ts';
 import { formatShiftId, shiftLengths, shiftLevels, type ShiftId, type ShiftLevel } from '../../model/shift/id.ts';
 import type { Locale } from '../../../../ui/words/index.ts';
 import { shiftWords } from '../../words/index.ts';
+import * as formsCss from '../../../../ui/controls/forms.module.css';
 
 const lengths = Array.from({ length: shiftLengths.max - shiftLengths.min + 1 }, (_, i) => shiftLengths.min + i);
 
@@ -60,7 +61,7 @@ export function ShiftForm(props: { locale: Locale; action: string; onSubmit: (sh
   const [choice, setChoice] = useState(defaultShift);
   return (
     <form
-      class="fields"
+      class={formsCss.fields}
       onSubmit={(event) => {
         event.preventDefault();
         props.onSubmit(newShift(choice));

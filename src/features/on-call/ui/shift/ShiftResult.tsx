@@ -15,6 +15,9 @@ import { HandInForm } from './HandInForm.tsx';
 import { ShiftHeading } from './ShiftHeading.tsx';
 import type { LabStore } from '../../../../client/storage/lab-store.ts';
 import { ShiftDebrief } from './ShiftDebrief.tsx';
+import * as onCallCss from '../on-call.module.css';
+import * as resultsTableCss from '../../../../ui/controls/results-table.module.css';
+import * as css from './shift.module.css';
 
 interface Props {
   locale: Locale;
@@ -73,15 +76,15 @@ export function ShiftResult({
     );
   return (
     <OnCallPage>
-      <div class="on-call-notice shift">
+      <div class={`${onCallCss.onCallNotice} ${css.shift}`}>
         <ShiftHeading {...{ locale, progress }} />
         {!progress.isOver && <p role="alert">{setting === 'timeUp' ? w.timeUp : w.examEnded}</p>}
-        <p class="score" role="status">
+        <p class={css.score} role="status">
           {grades.includes(null)
             ? w.checking
             : fill(w.score, { marks: isSettled({ grades }) ? scoreOf({ grades }) : '?', n: grades.length })}
         </p>
-        <table class="board">
+        <table class={resultsTableCss.board}>
           <caption class="vh">{w.result}</caption>
           <thead>
             <tr>
@@ -96,7 +99,7 @@ export function ShiftResult({
             {grades.map((grade, i) => (
               <tr key={i}>
                 <th scope="row">{`${i + 1}. ${incidents[i]!.title[locale]}`}</th>
-                <td class={grade?.verdict === 'resolved' ? 'solved' : ''}>
+                <td class={grade?.verdict === 'resolved' ? resultsTableCss.solved : ''}>
                   {grade?.verdict === 'resolved' && <Icon name="check" size={14} />}{' '}
                   {grade ? withQuality(gradeText(grade, locale), grade.sideEffects, locale) : '…'}
                 </td>

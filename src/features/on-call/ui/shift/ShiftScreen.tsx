@@ -16,6 +16,7 @@ import { OnCallPage, useFocusOnChange } from '../OnCallPage.tsx';
 import { ShiftBriefing } from './ShiftBriefing.tsx';
 import { ShiftResult } from './ShiftResult.tsx';
 import { currentShift, type OpenShift } from './current-shift.ts';
+import * as css from '../on-call.module.css';
 
 interface Props {
   t: Messages;
@@ -75,7 +76,7 @@ export default function ShiftScreen({ t, locale, shift, store, lessonTitles }: P
   if (setting === 'signedOut')
     return (
       <OnCallPage>
-        <div class="on-call-notice">
+        <div class={css.onCallNotice}>
           <h1 id="_top">{w.signedOut.title}</h1>
           <p role="status">{w.signedOut.text}</p>
           <a class="btn primary" href="../join/">
@@ -87,7 +88,7 @@ export default function ShiftScreen({ t, locale, shift, store, lessonTitles }: P
   if (setting === 'asking' && index === undefined)
     return (
       <OnCallPage>
-        <p class="on-call-notice" role="status">
+        <p class={css.onCallNotice} role="status">
           {t.loading}
         </p>
       </OnCallPage>

@@ -9,6 +9,7 @@ import { agendaWords, planWords } from '../../words/index.ts';
 import { richText } from '../../../../ui/controls/RichText.tsx';
 import { TimeLeft } from './TimeLeft.tsx';
 import { useFit } from './use-fit.ts';
+import * as css from './projector.module.css';
 
 /* What the projector view and the slides between lessons share. */
 
@@ -33,21 +34,21 @@ export function Screen({ locale, invitation, agenda, now, label, title, controls
     return () => document.documentElement.classList.remove('projecting');
   }, []);
   return (
-    <div class="projector">
+    <div class={css.projector}>
       {invitation}
-      <div class="now">
+      <div class={css.now}>
         <div class="grow">
           <p>{label}</p>
           <h1>{title}</h1>
         </div>
-        <div class="timer">
+        <div class={css.timer}>
           <p class="num">{fill(w.timeNow, { time: timeOfDay(now) })}</p>
           {agenda && <TimeLeft {...{ locale, agenda, now }} />}
         </div>
       </div>
-      <div class="panels">{children}</div>
+      <div class={css.panels}>{children}</div>
       {agenda && <Coming {...{ locale, agenda, now }} />}
-      <div class="controls">{controls}</div>
+      <div class={css.controls}>{controls}</div>
     </div>
   );
 }
@@ -59,7 +60,7 @@ function Coming({ locale, agenda, now }: { locale: Locale; agenda: Agenda; now: 
   const first = Math.max(0, Math.min(at - 1, items.length - 3));
   const states = { [at - 1]: w.done, [at]: w.now, [at + 1]: w.next };
   return (
-    <ol class="coming" aria-label={w.plan}>
+    <ol class={css.coming} aria-label={w.plan}>
       {startTimes(agenda, now)
         .slice(first, first + 4)
         .map((start, offset) => {
@@ -102,17 +103,17 @@ export function Interlude({
   const card = useFit();
   const listsLessons = !item || item.kind === 'joining';
   return (
-    <section class="interlude" ref={card}>
+    <section class={css.interlude} ref={card}>
       {item?.kind === 'pause' && (
-        <p class="large">{fill(w.backAt, { time: timeOfDay(startTimes(agenda, now)[at + 1]!) })}</p>
+        <p class={css.large}>{fill(w.backAt, { time: timeOfDay(startTimes(agenda, now)[at + 1]!) })}</p>
       )}
       {item?.asks?.map(({ asks }) => (
-        <p class="question" key={asks.en}>
+        <p class={css.question} key={asks.en}>
           {richText(asks[locale])}
         </p>
       ))}
       {item?.kind === 'joining' && (
-        <p class="question">{isLive ? w.howToJoin : fill(w.howToOpen, { address: siteAddress() })}</p>
+        <p class={css.question}>{isLive ? w.howToJoin : fill(w.howToOpen, { address: siteAddress() })}</p>
       )}
       {listsLessons && lessons.length > 0 && (
         <>

@@ -7,6 +7,8 @@ import { agendaWords, planWords } from '../../words/index.ts';
 import { richText } from '../../../../ui/controls/RichText.tsx';
 import { TimeLeft } from './TimeLeft.tsx';
 import { useClock } from './use-clock.ts';
+import * as boxCss from '../../../../ui/controls/box.module.css';
+import * as css from '../plans.module.css';
 
 /** The teacher's window beside the slides: the clock, the notes on the slide that is shown, and the next slide. */
 export default function SlideNotes({ locale }: { locale: Locale }): JSX.Element {
@@ -37,21 +39,21 @@ export default function SlideNotes({ locale }: { locale: Locale }): JSX.Element 
               {news.lesson} · {news.at} / {news.all}
             </span>
           </p>
-          <section class="plan-part" aria-live="polite">
+          <section class={css.planPart} aria-live="polite">
             <h2>{news.title}</h2>
-            {news.say !== undefined && <p class="say">{richText(news.say)}</p>}
-            {news.commands !== '' && <pre class="commands">{news.commands}</pre>}
+            {news.say !== undefined && <p class={css.say}>{richText(news.say)}</p>}
+            {news.commands !== '' && <pre class={css.commands}>{news.commands}</pre>}
             {news.questions.map(({ asks, answer }) => (
-              <p key={asks} class="asked">
+              <p key={asks} class={css.asked}>
                 {richText(asks)}
-                <span class="answer">{richText(answer)}</span>
+                <span class={css.answer}>{richText(answer)}</span>
               </p>
             ))}
           </section>
           {news.next !== undefined && (
-            <section class="box next-slide">
+            <section class={`${boxCss.box} ${css.nextSlide}`}>
               <header>{w.nextSlide}</header>
-              <div class="in" dangerouslySetInnerHTML={{ __html: news.next }} />
+              <div class={boxCss.inside} dangerouslySetInnerHTML={{ __html: news.next }} />
             </section>
           )}
         </>
@@ -66,9 +68,9 @@ export default function SlideNotes({ locale }: { locale: Locale }): JSX.Element 
 function Clock({ locale, agenda }: { locale: Locale; agenda: Agenda | undefined }): JSX.Element {
   const [begun] = useState(() => Date.now());
   const now = useClock();
-  if (now === undefined) return <p class="now-teaching" />;
+  if (now === undefined) return <p class={css.nowTeaching} />;
   return (
-    <p class="now-teaching">
+    <p class={css.nowTeaching}>
       <b class="num">
         {new Date(now).toLocaleTimeString(document.documentElement.lang, { hour: 'numeric', minute: '2-digit' })}
       </b>{' '}

@@ -1,8 +1,12 @@
+import * as boxCss from '../../../../ui/controls/box.module.css';
+import * as commandBlockCss from '../../../../ui/lesson/text/command-block.module.css';
+import * as explainCss from '../../../../ui/lesson/text/explain.module.css';
+import * as lessonTextCss from '../../../../ui/lesson/text/lesson-text.module.css';
+
 /* A step is usually longer than a screen of large type, so it's shown one screenful at a time. */
 
 /** The paragraphs, commands and boxes of the text, which a page break avoids splitting. */
-const blocks =
-  ':scope > :is(.introduction, .step, .recap) > :not(.afterwards, .explain), :is(.afterwards, .explained) > :not(.explain), .explain > .box, :scope > .ending';
+const blocks = `:scope > :is(.${lessonTextCss.introduction}, .${lessonTextCss.step}, .${lessonTextCss.recap}) > :not(.${lessonTextCss.afterwards}, .${explainCss.explain}), :is(.${lessonTextCss.afterwards}, .${explainCss.explained}) > :not(.${explainCss.explain}), .${explainCss.explain} > .${boxCss.box}, :scope > .${lessonTextCss.ending}`;
 /** Pixels that may be out of sight without being worth a page: the padding at the ends of the text. */
 const margin = 28;
 
@@ -15,7 +19,9 @@ export const hasMoreBelow = (text: Element): boolean => text.scrollHeight - text
 export function markCutCommands(text: Element): void {
   const view = text.getBoundingClientRect();
   for (const block of text.querySelectorAll(blocks))
-    for (const command of block.matches('.cmd') ? [block] : block.querySelectorAll('.cmd')) {
+    for (const command of block.matches(`.${commandBlockCss.cmd}`)
+      ? [block]
+      : block.querySelectorAll(`.${commandBlockCss.cmd}`)) {
       const { top, bottom } = command.getBoundingClientRect();
       const crosses = (edge: number): boolean => top < edge - 1 && bottom > edge + 1;
       const isCut = (crosses(view.top) && text.scrollTop > margin) || (crosses(view.bottom) && hasMoreBelow(text));

@@ -1,4 +1,3 @@
-import './slides.css';
 import { effect } from '@preact/signals';
 import { printedCommands } from '../../../../lessons/model/printed-commands.ts';
 import { answered, lookBackAt } from '../../model/answers.ts';
@@ -13,6 +12,12 @@ import { redirectNextLessonLink, nextLessonLink } from '../../../../ui/lesson/st
 import { agendaWords, planWords } from '../../words/index.ts';
 import { hasMoreBelow, markCutCommands, turnPage } from './pages.ts';
 import { PlanFollower } from './plan-follower.ts';
+import * as commandBlockCss from '../../../../ui/lesson/text/command-block.module.css';
+import * as goalCss from '../../../../ui/lesson/goal/goal.module.css';
+import * as proseCss from '../../../../ui/lesson/text/prose.module.css';
+import * as css from './slides.module.css';
+import * as stepBarsCss from '../../../../ui/lesson/steps/step-bars.module.css';
+import * as workCss from '../../../../ui/lab/work.module.css';
 
 /** Shows the page's lesson as slides: one step at a time in large type, beside its lab. */
 export async function startSlides(findClass: FindLiveClass): Promise<void> {
@@ -22,10 +27,10 @@ export async function startSlides(findClass: FindLiveClass): Promise<void> {
   layout.fontSize.value = innerHeight > 800 ? 18 : 15;
   // The next lesson and the other language are slides too.
   const onward = nextLessonLink();
-  for (const link of document.querySelectorAll<HTMLAnchorElement>('.work a.btn'))
+  for (const link of document.querySelectorAll<HTMLAnchorElement>(`.${workCss.work} a.btn`))
     if (link.href === onward?.href) link.search = '?slides';
   for (const link of document.querySelectorAll<HTMLAnchorElement>('[data-language]')) link.search = location.search;
-  const text = document.querySelector('.work main > .body')!;
+  const text = document.querySelector(`.${workCss.work} main > .${workCss.body}`)!;
   text.scrollTo({ top: 0 });
   const plan = followPlan(locale, findClass);
   // A plan's lesson begins at its first step, wherever the teacher stopped while preparing it.
@@ -78,7 +83,7 @@ function turn(runner: LessonRunner, plan: PlanFollower | undefined, way: 'next' 
 function addMoreButton(text: Element, locale: Locale): void {
   const button = document.createElement('button');
   button.type = 'button';
-  button.className = 'btn s more-below';
+  button.className = `btn s ${css.moreBelow}`;
   button.textContent = `${planWords[locale].more} ↓`;
   button.addEventListener('click', () => turnPage(text, 'next'));
   const update = (): void => {
@@ -88,7 +93,7 @@ function addMoreButton(text: Element, locale: Locale): void {
   text.addEventListener('scroll', update);
   const sizes = new ResizeObserver(update);
   for (const each of [text, ...text.children]) sizes.observe(each);
-  document.querySelector('.work .foot')!.append(button);
+  document.querySelector(`.${workCss.work} .${workCss.foot}`)!.append(button);
 }
 
 function newsNow(runner: LessonRunner, locale: Locale): SlideNews | undefined {
@@ -117,7 +122,9 @@ function newsNow(runner: LessonRunner, locale: Locale): SlideNews | undefined {
 /** A step's text as HTML, without what belongs to its own page: scripts, buttons, places to link to. */
 function textOfStep(id: string): string {
   const copy = document.getElementById(id)!.cloneNode(true) as HTMLElement;
-  for (const each of copy.querySelectorAll('script, template, button, .acts, .eyebrow, .steps, .goal, [popover]'))
+  for (const each of copy.querySelectorAll(
+    `script, template, button, .${commandBlockCss.acts}, .${proseCss.eyebrow}, .${stepBarsCss.steps}, .${goalCss.goal}, [popover]`,
+  ))
     each.remove();
   for (const island of copy.querySelectorAll('astro-island')) island.replaceWith(...island.childNodes);
   for (const each of copy.querySelectorAll('[id]')) each.removeAttribute('id');
@@ -136,5 +143,5 @@ function addWindowLink(locale: Locale): void {
     event.preventDefault();
     openTeacherWindow();
   });
-  document.querySelector('.work .foot')!.prepend(link);
+  document.querySelector(`.${workCss.work} .${workCss.foot}`)!.prepend(link);
 }

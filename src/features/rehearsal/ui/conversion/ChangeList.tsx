@@ -3,6 +3,7 @@ import type { JSX } from 'preact';
 import type { Change, Decision } from '../../../../convert/index.ts';
 import { useRehearsal } from '../context.ts';
 import { LessonLink } from '../parts.tsx';
+import * as css from '../conversion.module.css';
 
 const keyOf = ({ kind, place, decision, what }: Change): string => decision?.id ?? `${kind} ${place.key} ${what.en}`;
 
@@ -10,7 +11,7 @@ const keyOf = ({ kind, place, decision, what }: Change): string => decision?.id 
 export function ChangeList({ changes }: { changes: readonly Change[] }): JSX.Element {
   const { locale } = useRehearsal();
   return (
-    <ul class="conversion-changes">
+    <ul class={css.conversionChanges}>
       {changes.map((change) => {
         const { service, what, why, place, lesson, decision } = change;
         return (
@@ -40,7 +41,7 @@ function Choices({ decision: { id, choices, chosen }, label }: { decision: Decis
   const made = session.draft.value.compose?.choices ?? {};
   const current = session.converting.value ? (made[id] ?? chosen) : chosen;
   return (
-    <div class="choices" role="group" aria-label={label}>
+    <div class={css.choices} role="group" aria-label={label}>
       {choices.map((choice) => (
         <button
           type="button"
@@ -62,7 +63,7 @@ export function Registry(): JSX.Element {
   const [registry, setRegistry] = useState(session.draft.value.compose?.registry ?? '');
   return (
     <form
-      class="row registry-field"
+      class={`row ${css.registryField}`}
       onSubmit={(event) => {
         event.preventDefault();
         session.choose({ registry });

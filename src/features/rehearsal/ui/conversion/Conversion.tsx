@@ -13,6 +13,10 @@ import { useRehearsal } from '../context.ts';
 import { Folded } from '../parts.tsx';
 import { ChangeList, Registry } from './ChangeList.tsx';
 import { Selection } from './Selection.tsx';
+import * as boxCss from '../../../../ui/controls/box.module.css';
+import * as conversionCss from '../conversion.module.css';
+import * as formsCss from '../../../../ui/controls/forms.module.css';
+import * as css from '../rehearsal-report.module.css';
 
 const Guide = lazy(() => import('./Guide.tsx'));
 
@@ -28,7 +32,7 @@ export function Questions(): JSX.Element | null {
     const { missingFile, message } = result;
     return (
       <>
-        <div class="row wrapping next-steps">
+        <div class={`row ${formsCss.wrapping} ${css.nextSteps}`}>
           {missingFile !== undefined && <AddFile path={missingFile} />}
           {survey.variables.some((name) => message.en.includes(name)) && (
             <button type="button" class="btn primary" onClick={() => session.showTab('variables')}>
@@ -50,7 +54,7 @@ export function Questions(): JSX.Element | null {
   return (
     <>
       <Selection />
-      <section class="box">
+      <section class={boxCss.box}>
         <h3 class="vh">{w.project.decisions}</h3>
         <ChangeList changes={asked} />
       </section>
@@ -92,9 +96,11 @@ export function ConversionNotices({ converted: { replaced, changes } }: { conver
   const unset = changes.find(({ kind }) => kind === 'unset-variable');
   return (
     <>
-      {replaced.length > 0 && <p class="banner warn">{fill(w.project.replaced, { keys: replaced.join(', ') })}</p>}
+      {replaced.length > 0 && (
+        <p class={`${css.banner} ${css.warn}`}>{fill(w.project.replaced, { keys: replaced.join(', ') })}</p>
+      )}
       {unset && (
-        <p class="banner warn">
+        <p class={`${css.banner} ${css.warn}`}>
           <span class="grow">{unset.what[locale]}</span>
           <button type="button" class="btn s" onClick={() => session.showTab('variables')}>
             {w.project.setVariables}
@@ -116,7 +122,7 @@ export function Compared(): JSX.Element {
       ? { verdict: comparison.verdict, text: comparison.summary[locale] }
       : { verdict: comparison ?? 'running', text: w.project[unfinished[comparison ?? 'running']] };
   return (
-    <p class="compared" data-verdict={verdict} role="status">
+    <p class={conversionCss.compared} data-verdict={verdict} role="status">
       <Icon name={verdict === 'same' ? 'check' : verdict === 'running' ? 'clock' : 'faults'} size={16} />
       <span>
         <b>{w.project.compared}</b> {text}

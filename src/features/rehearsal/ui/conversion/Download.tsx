@@ -6,6 +6,7 @@ import { Icon } from '../../../../ui/controls/icons.tsx';
 import { saveFile } from '../../../../ui/controls/save-file.ts';
 import { useRehearsal } from '../context.ts';
 import { Snippet } from '../parts.tsx';
+import * as css from '../conversion.module.css';
 
 /** 128 bits, in characters that any terminal takes. */
 const newKey = (): string =>
@@ -38,7 +39,7 @@ export function DownloadKey({ converted: { hasPasswords } }: { converted: Conver
   const key = session.downloadKey.value;
   if (!hasPasswords) return null;
   return (
-    <div class="download-key" role="status">
+    <div class={css.downloadKey} role="status">
       <p>{key === undefined ? w.project.encrypted : <b>{w.project.saveKey}</b>}</p>
       {key !== undefined && <Snippet text={key} />}
     </div>

@@ -7,6 +7,7 @@ import type { GuidePart } from '../../../../convert/index.ts';
 import { guideText } from '../../../../convert/output/advice.ts';
 import type { Messages } from '../../../../ui/words/index.ts';
 import { Snippet } from '../parts.tsx';
+import * as css from '../conversion.module.css';
 
 const tags: Partial<Record<Nodes['type'], 'p' | 'ul' | 'li' | 'b' | 'h4'>> = {
   paragraph: 'p',
@@ -36,5 +37,5 @@ export default function Guide({
   t: Messages;
 }): JSX.Element {
   const text = useMemo(() => guideText(parts, stack), [parts, stack]);
-  return <div class="deploy-guide">{useMemo(() => drawn(unified().use(remarkParse).parse(text)), [text])}</div>;
+  return <div class={css.deployGuide}>{useMemo(() => drawn(unified().use(remarkParse).parse(text)), [text])}</div>;
 }

@@ -1,6 +1,8 @@
 import type { JSX } from 'preact';
 import { composeCandidates } from '../state/kinds.ts';
 import { useRehearsal } from '../context.ts';
+import * as boxCss from '../../../../ui/controls/box.module.css';
+import * as css from '../conversion.module.css';
 
 interface TicksProps {
   title: string;
@@ -48,7 +50,7 @@ export function Selection(): JSX.Element | null {
   const offersFiles = candidates.length > 1 || (candidates.length > 0 && found.length === 0);
   if (!offersFiles && allProfiles.length === 0) return null;
   return (
-    <div class="box selection">
+    <div class={`${boxCss.box} ${css.selection}`}>
       {offersFiles && (
         <Ticks
           title={w.project.composeFiles}

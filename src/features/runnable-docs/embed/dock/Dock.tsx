@@ -12,6 +12,10 @@ import { dockWords } from '../../words/index.ts';
 import type { DockBlocks } from './dock-blocks.ts';
 import { FileEditor } from './FileEditor.tsx';
 import { DockNotice } from './DockNotice.tsx';
+import * as css from './dock-lab.module.css';
+import * as noticeCss from '../../../../ui/lab/terminal/notices/notice.module.css';
+import * as timeCss from '../../../../ui/lab/time/time.module.css';
+import * as workCss from '../../../../ui/lab/work.module.css';
 
 interface Props {
   blocks: DockBlocks;
@@ -24,7 +28,7 @@ interface Props {
 }
 
 const StartOver = ({ label, onClick }: { label: string; onClick: () => void }): JSX.Element => (
-  <button type="button" class="btn quiet s start-over" onClick={onClick}>
+  <button type="button" class={`btn quiet s ${css.startOver}`} onClick={onClick}>
     <Icon name="reset" />
     {label}
   </button>
@@ -47,40 +51,43 @@ export function Dock({ blocks, isKept, enter, leave, hide, startOver }: Props): 
     <>
       <button
         type="button"
-        class="btn quiet s map-switch"
+        class={`btn quiet s ${css.mapSwitch}`}
         aria-pressed={isMapOpen}
         title={t.map}
         onClick={() => setMapOpen(!isMapOpen)}
       >
         <Icon name="map" />
-        <span class="word">{t.map}</span>
+        <span class={timeCss.word}>{t.map}</span>
       </button>
       <StartOver label={w.startOver} onClick={startOver} />
       <button type="button" class="btn quiet s" title={w.hide} onClick={hide}>
         <Icon name="down" />
-        <span class="word">{w.hide}</span>
+        <span class={timeCss.word}>{w.hide}</span>
       </button>
     </>
   );
   return (
-    <main class={isMapOpen ? 'lab dock with-map' : 'lab dock'} aria-label={t.lab}>
+    <main
+      class={isMapOpen ? `${workCss.lab} ${css.dock} ${css.withMap}` : `${workCss.lab} ${css.dock}`}
+      aria-label={t.lab}
+    >
       <h1 class="vh">{t.lab}</h1>
       <Terminals
         t={t}
         hasShortcuts={false}
-        note={<span class="faint credit">{w.credit}</span>}
+        note={<span class={`faint ${css.credit}`}>{w.credit}</span>}
         actions={actions}
         menu={menu}
       >
-        <button type="button" class="btn s to-page" onClick={leave}>
+        <button type="button" class={`btn s ${css.toPage}`} onClick={leave}>
           {w.toPage}
         </button>
-        <div class="notices">
+        <div class={css.notices}>
           <div role="status">
             <DockNotice {...{ blocks, w, enter, leave }} />
           </div>
           {!blocks.report.value.outcome?.match(/not needed|as expected/) && <Tip t={t} />}
-          {!isKept && <p class="notice">{w.notKept}</p>}
+          {!isKept && <p class={noticeCss.notice}>{w.notKept}</p>}
         </div>
         <PhoneInput t={t} />
       </Terminals>

@@ -5,6 +5,8 @@ import { fill } from '../../../../ui/words/index.ts';
 import type { Outcome } from '../../../../blocks/outcome.ts';
 import type { dockWords } from '../../words/index.ts';
 import type { DockBlocks, Report } from './dock-blocks.ts';
+import * as css from './dock-lab.module.css';
+import * as noticeCss from '../../../../ui/lab/terminal/notices/notice.module.css';
 
 type Words = (typeof dockWords)['en'];
 
@@ -17,7 +19,7 @@ interface Props {
 }
 
 const Notice = ({ text, children }: { text: ComponentChildren; children?: ComponentChildren }): JSX.Element => (
-  <div class="notice">
+  <div class={noticeCss.notice}>
     <p class="grow">{text}</p>
     {children}
   </div>
@@ -148,7 +150,7 @@ export function DockNotice(props: Props): JSX.Element | null {
   const { replacements = [] } = report;
   if (sentences.length + replacements.length === 0) return null;
   const filled = replacements.map(({ from, to }) => (
-    <span key={from} class="replacement">
+    <span key={from} class={css.replacement}>
       <code>{shortened(from)}</code> → <code>{shortened(to)}</code>
     </span>
   ));

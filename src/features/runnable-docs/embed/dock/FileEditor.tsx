@@ -2,6 +2,7 @@ import type { JSX } from 'preact';
 import { fill, type Messages } from '../../../../ui/words/index.ts';
 import { useLab } from '../../../../ui/lab/context.tsx';
 import { typeOn } from '../../../../ui/lab/terminal/enter.ts';
+import * as css from './dock-lab.module.css';
 
 /** An editor for the file that `vi` or `nano` has opened. The dock has no room for a lesson's panes. */
 export function FileEditor({ t }: { t: Messages }): JSX.Element | null {
@@ -15,12 +16,12 @@ export function FileEditor({ t }: { t: Messages }): JSX.Element | null {
     typeOn();
   };
   return (
-    <section class="file" aria-label={t.editor}>
+    <section class={css.file} aria-label={t.editor}>
       <div class="row">
         <b class="mono clip grow">
           {file.host}:{file.path}
         </b>
-        {editor.wasRefused.value && <span class="bad">{t.savedElsewhere}</span>}
+        {editor.wasRefused.value && <span>{t.savedElsewhere}</span>}
         <button type="button" class="btn s primary" aria-disabled={!edits} onClick={() => void editor.save()}>
           {t.save}
         </button>

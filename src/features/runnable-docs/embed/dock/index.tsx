@@ -12,6 +12,8 @@ import type { FromDock, ToDock } from '../messages.ts';
 import { DockBlocks } from './dock-blocks.ts';
 import { Dock } from './Dock.tsx';
 import { keepLab, readStoredLab } from '../../../../ui/embedded/stored-lab.ts';
+import * as css from './dock-lab.module.css';
+import * as frameCss from '../../../../ui/embedded/frame.module.css';
 
 /* The entry of dock-lab.js, which runs after lab.js. */
 
@@ -23,7 +25,7 @@ interface Connection {
 
 /** A question to the reader, or an open editor, comes before the terminal. */
 function takeFocus(): void {
-  const answer = document.querySelector<HTMLElement>('[data-answer], .file textarea');
+  const answer = document.querySelector<HTMLElement>(`[data-answer], .${css.file} textarea`);
   if (answer) answer.focus();
   else enterTerminal();
 }
@@ -65,7 +67,7 @@ function start(
     startOver: () =>
       sameHeader(header, clusterOf(attributes, blocks.page, pageText).header) ? lab.restart() : tell({ type: 'renew' }),
   };
-  const root = Object.assign(document.createElement('div'), { className: 'frame' });
+  const root = Object.assign(document.createElement('div'), { className: frameCss.frame });
   let isKept = true;
   const draw = (): void =>
     render(

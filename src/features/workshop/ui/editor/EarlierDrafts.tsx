@@ -4,6 +4,7 @@ import type { StoredDraft } from '../../../../client/storage/stored-draft.ts';
 import { savedTime } from '../../../../ui/storage/saved-time.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
 import { workshopWords } from '../../words/index.ts';
+import * as css from '../workshop.module.css';
 
 interface Props {
   locale: Locale;
@@ -19,7 +20,7 @@ export function EarlierDrafts({ locale, stored, titleOf, onOpen }: Props): JSX.E
   const drafts = stored.earlier.value;
   if (drafts.length === 0) return null;
   return (
-    <details class="earlier-drafts">
+    <details class={css.earlierDrafts}>
       <summary ref={summary}>{fill(w.title, { n: drafts.length })}</summary>
       <ul>
         {drafts.map((draft) => {

@@ -18,6 +18,7 @@ import { Preview } from './Preview.tsx';
 import { Session } from './session.ts';
 import { Toolbar } from './Toolbar.tsx';
 import { useStoredDraft } from './use-stored-draft.ts';
+import * as css from '../workshop.module.css';
 
 async function startSession(locale: Locale, embed: string): Promise<Session> {
   const { stored, wanted } = await openDraft();
@@ -38,11 +39,7 @@ export default function Editor({ locale, t }: Pick<EditorProps, 'locale' | 't'>)
   const [session, setSession] = useState<Session>();
   const embed = `${siteRoot().href}embed/v1/`;
   useEffect(() => void startSession(locale, embed).then(setSession), [locale, embed]);
-  return session ? (
-    <Parts {...{ session, embed, locale, t }} w={lessonEditorWords[locale]} />
-  ) : (
-    <p class="none">{t.loading}</p>
-  );
+  return session ? <Parts {...{ session, embed, locale, t }} w={lessonEditorWords[locale]} /> : <p>{t.loading}</p>;
 }
 
 function Parts(props: EditorProps): JSX.Element {
@@ -58,7 +55,7 @@ function Parts(props: EditorProps): JSX.Element {
     return json === undefined ? (draft?.id ?? '') : textIn(draftFrom(json)?.['title'], locale);
   };
   return (
-    <div class="lesson-editor">
+    <div class={css.lessonEditor}>
       <Toolbar {...props} />
       <EarlierDrafts {...{ locale, titleOf }} stored={session.stored} onOpen={(text) => session.reopen(text)} />
       <Panes key={session.generation.value} {...props} />
@@ -78,8 +75,8 @@ function Panes(props: EditorProps): JSX.Element {
   };
   const goToMistake = ({ file, line }: Mistake): void => go({ file, line });
   return (
-    <div class="panes">
-      <div class="source">
+    <div class={css.panes}>
+      <div class={css.source}>
         <Files {...props} place={place} onPlace={go} mistakes={mistakesOf(session)} />
         <Findings {...{ session, locale, w }} onPick={goToMistake} />
       </div>

@@ -12,6 +12,8 @@ import { draftFrom, textIn, type Json } from '../form/json-edits.ts';
 import { exerciseIn } from './draft.ts';
 import type { EditorProps } from './editor-props.ts';
 import { mistakesOf } from './Findings.tsx';
+import * as sharingCss from '../../../../ui/sharing/sharing.module.css';
+import * as css from '../workshop.module.css';
 
 /** An exercise as lines for one's own page, as a link, and as files. */
 export default function ExerciseExport(props: EditorProps): JSX.Element {
@@ -31,7 +33,7 @@ export default function ExerciseExport(props: EditorProps): JSX.Element {
   const found = useMemo(() => findSecrets([dataPassage(exercise)]), [exercise]);
   const hasMistakes = mistakesOf(session).length > 0;
   return (
-    <section class="share" aria-label={w.take}>
+    <section class={`${sharingCss.share} ${css.share}`} aria-label={w.take}>
       {checked !== undefined && exercise ? (
         <SecretsGate {...{ locale, found }}>
           {() => <Published {...props} {...{ exercise }} source={checked} />}

@@ -5,6 +5,8 @@ import { createEditor, type Editor } from '../../../../ui/lab/editor/codemirror.
 import { withFile } from './draft.ts';
 import { mdxLanguage } from './mdx-language.ts';
 import type { Session } from './session.ts';
+import * as browserCss from '../../../../ui/lab/browser/browser.module.css';
+import * as css from '../workshop.module.css';
 
 interface Props {
   readonly session: Session;
@@ -38,5 +40,5 @@ export function FileEditor({ session, name, text, isShown, faultyLine, jump }: P
   useLayoutEffect(() => editor.current!.show(text, name), [session, text, name]);
   useEffect(() => editor.current!.markLine(faultyLine), [faultyLine]);
   useEffect(() => jump && editor.current!.goTo(jump.line), [jump]);
-  return <div class="text" ref={place} hidden={!isShown} />;
+  return <div class={`${css.text} ${browserCss.text}`} ref={place} hidden={!isShown} />;
 }

@@ -19,6 +19,10 @@ import {
 } from './draft.ts';
 import { FileEditor } from './FileEditor.tsx';
 import type { Session } from './session.ts';
+import * as browserCss from '../../../../ui/lab/browser/browser.module.css';
+import * as formsCss from '../../../../ui/controls/forms.module.css';
+import * as tabsCss from '../../../../ui/controls/tabs.module.css';
+import * as css from '../workshop.module.css';
 
 /** The file to show. With a line, the focus goes there. */
 export interface Place {
@@ -66,11 +70,17 @@ export function Files({ session, place, onPlace, mistakes, locale, t, w }: Props
     addButton.current!.focus();
   };
   return (
-    <div class="files" ref={box}>
-      <div class="tabs">
+    <div class={css.files} ref={box}>
+      <div class={tabsCss.tabs}>
         <Tabs label={w.files} tabs={tabs} selected={shown} panel="lesson-file" onSelect={(file) => onPlace({ file })} />
       </div>
-      <div id="lesson-file" class="editor" role="tabpanel" aria-label={label}>
+      <div
+        id="lesson-file"
+        class={`${css.editor} ${browserCss.editor}`}
+        data-keeps-text
+        role="tabpanel"
+        aria-label={label}
+      >
         {json !== undefined && shown === formTab && (
           <ExerciseForm {...{ json, locale, t }} onChange={(next) => session.edit(exerciseDraft(next))} />
         )}
@@ -89,10 +99,10 @@ export function Files({ session, place, onPlace, mistakes, locale, t, w }: Props
           );
         })}
         {content instanceof Uint8Array && (
-          <p class="mute binary">{fill(w.binary, { name: shown, size: Math.ceil(content.length / 1024) })}</p>
+          <p class={`mute ${css.binary}`}>{fill(w.binary, { name: shown, size: Math.ceil(content.length / 1024) })}</p>
         )}
       </div>
-      <div class="row file-actions" hidden={shown === formTab}>
+      <div class={`row ${css.fileActions}`} hidden={shown === formTab}>
         {json === undefined && (
           <button
             type="button"
@@ -145,7 +155,7 @@ function NewFile(props: { session: Session; w: LessonEditorWords; onAdded: (file
     }
   };
   return (
-    <form class="fields new-file" onSubmit={add}>
+    <form class={`${formsCss.fields} ${css.newFile}`} onSubmit={add}>
       <label>
         <span>{w.fileName}</span>
         <input ref={field} class="mono" required autocapitalize="off" spellcheck={false} aria-describedby="new-file" />
@@ -154,7 +164,7 @@ function NewFile(props: { session: Session; w: LessonEditorWords; onAdded: (file
         {w.add}
       </button>
       <small id="new-file">{w.fileNameHint}</small>
-      <small class="mistake" role="alert">
+      <small class={css.mistake} role="alert">
         {problem}
       </small>
     </form>

@@ -7,6 +7,7 @@ import { lessonEditorWords, type LessonEditorWords } from '../../words/index.ts'
 import { kindOf } from './draft.ts';
 import type { JobResult } from './protocol.ts';
 import type { Session } from './session.ts';
+import * as css from '../workshop.module.css';
 
 /** More would only be consequences of the first ones, and slow the page down. */
 const mostListed = 50;
@@ -47,9 +48,9 @@ export function Findings(props: {
     if (isProving) element.current!.scrollIntoView({ block: 'center' });
   }, [isProving]);
   return (
-    <div class="findings" ref={element}>
+    <div class={css.findings} ref={element}>
       <div class="row">
-        <p role="status" class={summary === w.proved ? 'passed' : mistakes.length > 0 ? 'mistake' : undefined}>
+        <p role="status" class={summary === w.proved ? css.passed : mistakes.length > 0 ? css.mistake : undefined}>
           {summary}
         </p>
         {isProving && <Progress locale={locale} label={w.proving} onCancel={() => session.cancelProof()} />}
@@ -63,7 +64,7 @@ export function Findings(props: {
         // A lesson's messages are the same as on the command line, in English.
         <ul lang={language}>
           {findings.slice(0, mostListed).map((mistake, i) => (
-            <li key={JSON.stringify(mistake)} class={i < mistakes.length ? undefined : 'only-warning'}>
+            <li key={JSON.stringify(mistake)} class={i < mistakes.length ? undefined : css.onlyWarning}>
               <button type="button" onClick={() => onPick(mistake)}>
                 <span class="mono">{`${mistake.file}:${mistake.line}`}</span>{' '}
                 {i >= mistakes.length && `${lessonEditorWords[language].warning}: `}

@@ -5,6 +5,7 @@ import type { LessonEditorWords } from '../../words/index.ts';
 import { PreviewFrames } from './preview-frames.ts';
 import type { FromPreview } from './protocol.ts';
 import type { Session } from './session.ts';
+import * as css from '../workshop.module.css';
 
 /** Milliseconds after which a frame that hasn't been drawn counts as failed. A page that never loads can't say so. */
 const patience = 30_000;
@@ -66,7 +67,7 @@ export function Preview({ session, address, locale, w }: Props): JSX.Element {
     return session.recording.value === 'failed' ? w.notRecorded : '';
   };
   return (
-    <section class="preview" aria-labelledby="lesson-preview">
+    <section class={css.preview} aria-labelledby="lesson-preview">
       <div class="row">
         <h2 id="lesson-preview">{w.preview}</h2>
         <p role="status" class="mute">
@@ -80,14 +81,14 @@ export function Preview({ session, address, locale, w }: Props): JSX.Element {
           </button>
         )}
       </div>
-      <div class="stage" ref={stage}>
+      <div class={css.stage} ref={stage}>
         {[...new Set([shown, latest])].map(
           (frame) =>
             frame !== undefined && (
               <iframe
                 key={frame}
                 data-frame={frame}
-                class={frame === shown ? undefined : 'loading'}
+                class={frame === shown ? undefined : css.loading}
                 title={w.previewTitle}
                 src={address}
                 allow="clipboard-write"

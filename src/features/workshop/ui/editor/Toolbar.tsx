@@ -8,6 +8,9 @@ import { DraftError, kindOf, lessonId, serialize, type Draft } from './draft.ts'
 import { exampleIn } from './example.ts';
 import type { EditorProps } from './editor-props.ts';
 import { isComposing } from '../../../../ui/controls/composing.ts';
+import * as formsCss from '../../../../ui/controls/forms.module.css';
+import * as sharingCss from '../../../../ui/sharing/sharing.module.css';
+import * as css from '../workshop.module.css';
 
 const ExerciseExport = lazy<EditorProps>(() => import('./ExerciseExport.tsx'));
 
@@ -81,7 +84,7 @@ export function Toolbar(props: EditorProps): JSX.Element {
 
   const isProving = session.proof.value === 'running';
   return (
-    <div class="toolbar">
+    <div class={css.toolbar}>
       <div class="row">
         <button
           type="button"
@@ -99,7 +102,7 @@ export function Toolbar(props: EditorProps): JSX.Element {
         >
           {w.export}
         </button>
-        <label class="btn file">
+        <label class={`btn ${sharingCss.file}`}>
           {w.open}
           <input
             ref={picker}
@@ -119,7 +122,7 @@ export function Toolbar(props: EditorProps): JSX.Element {
             {w.startNew[kind]}
           </button>
         ))}
-        <label class="tools-row row folder-name" hidden={isExercise}>
+        <label class={`${formsCss.toolsRow} row ${css.folderName}`} hidden={isExercise}>
           {w.folder}
           <input
             ref={nameField}
@@ -131,10 +134,10 @@ export function Toolbar(props: EditorProps): JSX.Element {
           />
         </label>
       </div>
-      <p role="alert" class="mistake">
+      <p role="alert" class={css.mistake}>
         {!session.stored.isStored.value && w.notStored}
       </p>
-      <p role="status" class={notice.isProblem ? 'mistake' : undefined}>
+      <p role="status" class={notice.isProblem ? css.mistake : undefined}>
         {notice.text}
       </p>
       {isExercise && isExporting && <ExerciseExport {...props} />}

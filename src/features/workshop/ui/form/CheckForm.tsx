@@ -8,6 +8,7 @@ import { Choice, Field, Mistakes, type Form } from './Field.tsx';
 import { withoutCheck, withWords } from './goal-edits.ts';
 import { objects, textIn, withText, type Json } from './json-edits.ts';
 import { QuestionForm } from './QuestionForm.tsx';
+import * as css from '../workshop.module.css';
 
 interface Props {
   readonly form: Form;
@@ -72,7 +73,7 @@ function ConditionForm({ form, step, i, n, sentence }: Props & { sentence: strin
           </optgroup>
         ))}
       </Choice>
-      <div class="values">
+      <div class={css.values}>
         {shape.fields.map((field) => (
           <ValueField
             key={field.path.join()}

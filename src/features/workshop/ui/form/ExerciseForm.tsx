@@ -9,6 +9,8 @@ import { ActionsField } from './ActionsField.tsx';
 import { Field, TextField, type Form } from './Field.tsx';
 import { changed, draftFrom, objects, written, type Json } from './json-edits.ts';
 import { StepForm } from './StepForm.tsx';
+import * as formsCss from '../../../../ui/controls/forms.module.css';
+import * as css from '../workshop.module.css';
 
 export interface FormProps {
   readonly json: string;
@@ -22,7 +24,7 @@ export default function ExerciseForm({ json, locale, onChange }: FormProps): JSX
   const w = workshopWords[locale];
   const draft = useMemo(() => migrateExercise(draftFrom(json)) as Json | undefined, [json]);
   const read = useMemo(() => readExerciseData(json), [json]);
-  if (!draft) return <p class="form">{w.unreadable}</p>;
+  if (!draft) return <p class={css.form}>{w.unreadable}</p>;
   const form: Form = {
     ...{ draft, locale, w },
     mistakes: 'mistakes' in read ? read.mistakes : [],
@@ -38,7 +40,7 @@ export default function ExerciseForm({ json, locale, onChange }: FormProps): JSX
     value: draft[name],
   });
   return (
-    <div class="form fields">
+    <div class={`${css.form} ${formsCss.fields}`}>
       <TextField {...field('title')} label={w.title} />
       {typeof hosts !== 'object' && (
         <Field

@@ -5,6 +5,7 @@ import type { Mistake } from '../../../../validation/mistake.ts';
 import type { WorkshopWords } from '../../words/index.ts';
 import { mistakesAt, textIn, withText, type Json } from './json-edits.ts';
 import { mistakeInForm } from './places.ts';
+import * as css from '../workshop.module.css';
 
 /** What the parts of the form share. */
 export interface Form {
@@ -22,7 +23,7 @@ export function Mistakes({ form, place, id }: { form: Form; place: string; id?: 
   const found = mistakesAt(form.mistakes, place);
   if (found.length === 0) return null;
   return (
-    <small id={id} class="mistake">
+    <small id={id} class={css.mistake}>
       {found.map((each) => (
         <span key={JSON.stringify(each)}>{mistakeInForm(each, form.locale)}</span>
       ))}

@@ -7,6 +7,9 @@ import { CheckForm } from './CheckForm.tsx';
 import { withCheck, withQuestion } from './goal-edits.ts';
 import { moved, objects, type Json } from './json-edits.ts';
 import { TextField, type Form } from './Field.tsx';
+import * as boxCss from '../../../../ui/controls/box.module.css';
+import * as formsCss from '../../../../ui/controls/forms.module.css';
+import * as css from '../workshop.module.css';
 
 /** A step of the exercise, with its conditions, its question, its hint and its solution. */
 export function StepForm({ form, step, i, count }: { form: Form; step: Json; i: number; count: number }): JSX.Element {
@@ -24,11 +27,13 @@ export function StepForm({ form, step, i, count }: { form: Form; step: Json; i: 
     if (to < 0 || to >= count) return;
     change(['steps'], moved(form.draft['steps'] as unknown[], i, to));
     // The steps trade their forms, so the focus follows the step to the same button of the other form.
-    const buttons = document.querySelectorAll<HTMLElement>(`.form [data-move=${currentTarget.dataset['move']!}]`);
+    const buttons = document.querySelectorAll<HTMLElement>(
+      `.${css.form} [data-move=${currentTarget.dataset['move']!}]`,
+    );
     buttons[to]?.focus();
   };
   return (
-    <section class="box" aria-label={fill(w.step, { n: i + 1 })}>
+    <section class={boxCss.box} aria-label={fill(w.step, { n: i + 1 })}>
       <header>
         <h2>{fill(w.step, { n: i + 1 })}</h2>
         <span class="grow" />
@@ -52,7 +57,7 @@ export function StepForm({ form, step, i, count }: { form: Form; step: Json; i: 
             );
           })}
       </header>
-      <div class="in fields">
+      <div class={`${boxCss.inside} ${formsCss.fields}`}>
         <TextField {...field('title')} label={w.title} />
         <TextField {...field('text')} label={w.text} note={w.textHint} rows={4} />
         <h3>{w.checks}</h3>
@@ -68,7 +73,7 @@ export function StepForm({ form, step, i, count }: { form: Form; step: Json; i: 
           </button>
         </div>
         {step['unaided'] !== true && <TextField {...field('hint')} label={w.hint} rows={2} />}
-        <label class="tick">
+        <label class={formsCss.tick}>
           <input
             type="checkbox"
             checked={step['unaided'] === true}

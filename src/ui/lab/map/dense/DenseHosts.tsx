@@ -18,6 +18,7 @@ import { Overview } from './Overview.tsx';
 import { Tile } from './Tile.tsx';
 import { aboutTask } from '../../why/subjects.ts';
 import { WhyButton } from '../../why/WhyButton.tsx';
+import * as css from './dense-map.module.css';
 
 interface Props {
   rows: readonly HostRow[];
@@ -63,7 +64,7 @@ export function DenseHosts(props: Props): JSX.Element {
     // The arrow keys move between the elements inside; the tiles themselves take no focus.
     // oxlint-disable-next-line jsx-a11y/no-static-element-interactions
     <div
-      class="dense"
+      class={css.dense}
       onKeyDown={(event) => {
         // The key's place, because it gives another letter while one writes Hangul.
         if (event.code !== 'KeyN' || event.altKey || event.ctrlKey || event.metaKey) return;
@@ -73,9 +74,9 @@ export function DenseHosts(props: Props): JSX.Element {
       }}
     >
       <div class="cluster">
-        <div class="dense-top">
+        <div class={css.denseTop}>
           <div class="row">
-            <label class="find">
+            <label class={css.find}>
               <Icon name="search" size={14} />
               <input
                 type="search"
@@ -119,12 +120,12 @@ export function DenseHosts(props: Props): JSX.Element {
               )}
             </button>
           </div>
-          <p class="chosen-task">
+          <p class={css.chosenTask}>
             {task ? (
               <>
                 <b class="mono">{task.name}</b> <Status glyph={task.glyph} word={task.word} />{' '}
                 {failing.has(task.id) ? (
-                  <span class="mono error">{errors.get(task.id)}</span>
+                  <span class={`mono ${css.error}`}>{errors.get(task.id)}</span>
                 ) : (
                   <span class="mono faint">{task.image}</span>
                 )}
@@ -135,7 +136,7 @@ export function DenseHosts(props: Props): JSX.Element {
             )}
           </p>
         </div>
-        <div class="tiles" ref={tiles} style={{ '--longest': Math.max(...rows.map(({ name }) => name.length)) }}>
+        <div class={css.tiles} ref={tiles} style={{ '--longest': Math.max(...rows.map(({ name }) => name.length)) }}>
           {shown.hosts.map((each) => (
             <Tile
               key={each.name}
@@ -147,9 +148,9 @@ export function DenseHosts(props: Props): JSX.Element {
             />
           ))}
         </div>
-        {shown.hosts.length === 0 && <p class="none">{mapWords.noMatch}</p>}
+        {shown.hosts.length === 0 && <p>{mapWords.noMatch}</p>}
       </div>
-      <div class="beside">
+      <div class={css.beside}>
         <Overview
           {...{ services, palette }}
           w={mapWords}
@@ -172,7 +173,7 @@ function ChosenHost(props: Props & { row: HostRow; isPicked: boolean }): JSX.Ele
   return (
     // oxlint-disable-next-line jsx-a11y/no-static-element-interactions
     <div
-      class={isPicked ? 'chosen-host picked' : 'chosen-host'}
+      class={isPicked ? `${css.chosenHost} ${css.picked}` : css.chosenHost}
       ref={panel}
       onKeyDown={(event) => {
         targets.onKeyDown(event);

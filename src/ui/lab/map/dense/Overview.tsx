@@ -7,6 +7,7 @@ import type { denseMapWords } from '../../../words/sections/dense-map.ts';
 import { Hex, Status } from '../../../controls/status.tsx';
 import { ShortName } from '../ShortName.tsx';
 import { WhyButton } from '../../why/WhyButton.tsx';
+import * as css from './dense-map.module.css';
 
 interface Props {
   services: readonly ServiceRow[];
@@ -22,16 +23,16 @@ interface Props {
 export function Overview({ services, states, palette, w, chosen, onChoose }: Props): JSX.Element {
   const prefixes = sharedPrefixes(services.map(({ name }) => name));
   return (
-    <div class="overview">
+    <div class={css.overview}>
       <h3>{fill(w.services, { n: services.length })}</h3>
-      <ul class="services">
+      <ul class={css.services}>
         {services.map(({ id, name, have, want, failing }) => (
           <li key={id}>
             <button type="button" aria-pressed={id === chosen} onClick={() => onChoose(id === chosen ? undefined : id)}>
               <Hex colour={palette.of(id)} />
               <ShortName name={name} prefix={prefixes.get(name)} label={name} />
               {failing > 0 && <Status glyph="failed" word={fill(w.failing, { n: failing })} />}
-              <b class={have < want ? 'lacking' : undefined}>
+              <b class={have < want ? css.lacking : undefined}>
                 {have}/{want}
               </b>
             </button>
@@ -39,7 +40,7 @@ export function Overview({ services, states, palette, w, chosen, onChoose }: Pro
           </li>
         ))}
       </ul>
-      <ul class="counts">
+      <ul class={css.counts}>
         {states.map(({ n, ...state }) => (
           <li key={state.word}>
             <Status {...state} /> <b>{n}</b>

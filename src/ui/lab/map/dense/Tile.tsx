@@ -4,12 +4,14 @@ import type { HostRow } from '../model/hosts.ts';
 import { isTroubled } from './problems.ts';
 import type { Palette } from '../model/services.ts';
 import { fill, type Messages } from '../../../words/index.ts';
-import { Glyph, Hex, Status } from '../../../controls/status.tsx';
+import { Glyph, Hex, Status, statusColor } from '../../../controls/status.tsx';
 import { useStage } from '../../context.tsx';
 import { pointerFor } from '../use-pointer.ts';
 import { ShortName } from '../ShortName.tsx';
 import type { KeyboardTargets } from '../keyboard.ts';
 import { WhyPins } from '../../why/WhyPins.tsx';
+import * as css from './dense-map.module.css';
+import * as statusCss from '../../../controls/status.module.css';
 
 interface Props {
   row: HostRow;
@@ -39,7 +41,7 @@ export function Tile(props: Props): JSX.Element {
   const { pointed } = useStage();
   const troubled = isTroubled(row);
   const states = hostStates(row);
-  const kinds = ['tile', troubled && 'down', availability?.glyph && 'drain', isChosen && 'chosen'];
+  const kinds = [css.tile, troubled && css.down, availability?.glyph && css.drain, isChosen && css.chosen];
   const words = [manager?.word, status?.word, availability?.glyph && availability.word, trouble && t[trouble]];
   const choose = (id: string, taskId?: string) => {
     const target = targets.target(id);
@@ -53,7 +55,7 @@ export function Tile(props: Props): JSX.Element {
     <div role="group" class={kinds.filter(Boolean).join(' ')} aria-label={name}>
       <button
         type="button"
-        class="name"
+        class={css.name}
         data-problem={troubled || undefined}
         {...choose(name)}
         {...pointerFor(pointed, { kind: 'node', key: name })}
@@ -68,9 +70,9 @@ export function Tile(props: Props): JSX.Element {
           prefix={row.prefix}
           label={[fill(label, { host: name, n: tasks.length }), ...words].filter(Boolean).join(', ')}
         />
-        <span class="role">{manager && <Glyph name={manager.glyph} />}</span>
+        <span class={css.role}>{manager && <Glyph name={manager.glyph} />}</span>
       </button>
-      <span class="tasks">
+      <span class={css.tasks}>
         {tasks.map((task) => {
           const fails = errors.has(task.id);
           const about = `${task.name} ${task.image} ${task.word} ${errors.get(task.id) ?? ''}`.trim();
@@ -78,7 +80,7 @@ export function Tile(props: Props): JSX.Element {
             <button
               type="button"
               key={task.id}
-              class={`task ${matching.has(task.id) ? '' : 'aside'}`}
+              class={`${css.task} ${matching.has(task.id) ? '' : css.aside}`}
               title={about}
               aria-label={about}
               data-problem={fails || undefined}
@@ -93,7 +95,7 @@ export function Tile(props: Props): JSX.Element {
               {fails ? (
                 <Glyph name="failed" />
               ) : isStateOnly ? (
-                <span class={`st st-${task.glyph}`}>
+                <span class={`${statusCss.st} ${statusColor(task.glyph)}`}>
                   <Glyph name={task.glyph} />
                 </span>
               ) : (
@@ -104,11 +106,13 @@ export function Tile(props: Props): JSX.Element {
         })}
       </span>
       {(states.length > 0 || trouble) && (
-        <span class="states">
+        <span class={css.states}>
           {states.map((state) => (
             <Status key={state.word} {...state} />
           ))}
-          {trouble && status?.glyph !== 'down' && <span class="st st-down">{t[trouble]}</span>}
+          {trouble && status?.glyph !== 'down' && (
+            <span class={`${statusCss.st} ${statusCss.stDown}`}>{t[trouble]}</span>
+          )}
         </span>
       )}
       <WhyPins host={name} />

@@ -5,6 +5,8 @@ import { updateRows, type UpdateRow } from '../model/updates.ts';
 import { fill, type Messages } from '../../../words/index.ts';
 import { Hex } from '../../../controls/status.tsx';
 import { WhyButton } from '../../why/WhyButton.tsx';
+import * as badgeCss from '../../../controls/badge.module.css';
+import * as css from '../map.module.css';
 
 /** The updates under way. */
 export function UpdateStrips(props: { swarms: readonly View[]; palette: Palette; t: Messages }): JSX.Element {
@@ -19,7 +21,11 @@ export function UpdateStrips(props: { swarms: readonly View[]; palette: Palette;
 }
 
 const looks = { old: 'old', pending: 'pending', starting: 'pending', ended: 'pending', done: 'new' } as const;
-const tones: Readonly<Record<string, string>> = { updating: 'info', paused: 'warn', rollback_paused: 'bad' };
+const tones: Readonly<Record<string, string>> = {
+  updating: badgeCss.info,
+  paused: badgeCss.warn,
+  rollback_paused: badgeCss.bad,
+};
 
 /** An update under way: the old and the new image, and the state of each slot. */
 function UpdateStrip({ row, palette, t }: { row: UpdateRow; palette: Palette; t: Messages }): JSX.Element {
@@ -32,7 +38,7 @@ function UpdateStrip({ row, palette, t }: { row: UpdateRow; palette: Palette; t:
     .filter(Boolean)
     .join(', ');
   return (
-    <div class="strip">
+    <div class={css.strip}>
       <b class="mono">{row.service.name}</b>
       <span class="mono">
         {row.from !== row.to && (
@@ -42,13 +48,13 @@ function UpdateStrip({ row, palette, t }: { row: UpdateRow; palette: Palette; t:
         )}
         {row.to}
       </span>
-      <span class="slots" role="img" aria-label={progress}>
+      <span class={css.slots} role="img" aria-label={progress}>
         {row.slots.map((slot, i) => (
           <Hex key={i} colour={colour} label={slot.label} look={looks[slot.stage]} failed={slot.failed} />
         ))}
       </span>
       <span class="grow" />
-      <span class={`badge ${tones[row.state] ?? 'warn'}`}>{row.state}</span>
+      <span class={`${badgeCss.badge} ${tones[row.state] ?? badgeCss.warn}`}>{row.state}</span>
       <span class="num">{progress}</span>
       <WhyButton question={{ about: 'update', id: row.service.id }} name={row.service.name} />
     </div>

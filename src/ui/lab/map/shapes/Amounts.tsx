@@ -3,6 +3,7 @@ import { Icon } from '../../../controls/icons.tsx';
 import type { Amount, Shape } from '../model/picture.ts';
 import { Label } from './Label.tsx';
 import { paintOf } from './paint.ts';
+import * as css from './amounts.module.css';
 
 /* The insides of the shapes that show a number as a length or a count. */
 
@@ -31,9 +32,14 @@ export function Gauge({ shape: { capacity, amounts, request } }: Props<'gauge'>)
     );
   };
   return (
-    <span class="capacity" data-capacity={capacity} style={{ width: request && `${100 / (1 + overhang)}%` }}>
-      {amounts.map((amount) => part(amount, 'taken'))}
-      {request && part(request, request.share > room ? 'request endless' : 'request', Math.min(request.share, room))}
+    <span class={css.capacity} data-capacity={capacity} style={{ width: request && `${100 / (1 + overhang)}%` }}>
+      {amounts.map((amount) => part(amount, css.taken))}
+      {request &&
+        part(
+          request,
+          request.share > room ? `${css.request} ${css.endless}` : css.request,
+          Math.min(request.share, room),
+        )}
     </span>
   );
 }
@@ -41,7 +47,7 @@ export function Gauge({ shape: { capacity, amounts, request } }: Props<'gauge'>)
 export const Cells = ({ shape: { cells, line } }: Props<'cells'>): JSX.Element => (
   <>
     {cells.map((cell, i) => (
-      <i key={i} class={i + 1 === line ? `${cell.look} before-line` : cell.look} {...paintOf(cell)}>
+      <i key={i} class={i + 1 === line ? css.beforeLine : undefined} data-cell={cell.look} {...paintOf(cell)}>
         {(cell.look === 'pass' || cell.look === 'fail') && (
           <Icon name={cell.look === 'pass' ? 'check' : 'cross'} size={11} />
         )}
@@ -60,10 +66,10 @@ const mostSheets = 3;
 export function Vessel({ shape: { icon, files } }: Props<'store'>): JSX.Element {
   const sheets = Math.min(files, mostSheets);
   return (
-    <svg class="vessel" viewBox="0 0 36 36" aria-hidden="true">
+    <svg class={css.vessel} viewBox="0 0 36 36" aria-hidden="true">
       <path d={outlines[icon]} />
       {Array.from({ length: sheets }, (_, i) => (
-        <path key={i} class="sheet" d={`M${19 - 4.5 * sheets + 9 * i} 16h4l3 3v9h-7z`} />
+        <path key={i} class={css.sheet} d={`M${19 - 4.5 * sheets + 9 * i} 16h4l3 3v9h-7z`} />
       ))}
     </svg>
   );

@@ -1,5 +1,6 @@
 import { Fragment, type JSX } from 'preact';
 import { partsOf } from '../model/code.ts';
+import * as diagramCss from '../../diagrams/diagram.module.css';
 
 /** Lets a path or a name wrap after its punctuation, rather than in the middle of a word. */
 export const Breakable = ({ text }: { text: string }): JSX.Element => (
@@ -21,7 +22,7 @@ export const Label = ({ text }: { text: string }): JSX.Element => (
   <span>
     {partsOf(text).map((part, i) =>
       i % 2 === 1 ? (
-        <b key={i} class={part.length <= longestWhole ? 'mono whole' : 'mono'}>
+        <b key={i} class={part.length <= longestWhole ? `mono ${diagramCss.whole}` : 'mono'}>
           <Breakable text={part} />
         </b>
       ) : (

@@ -3,6 +3,8 @@ import { Hex } from '../../../controls/status.tsx';
 import { useStage } from '../../context.tsx';
 import type { HostRow } from '../model/hosts.ts';
 import type { Drawing } from './drawing.ts';
+import * as workloadMarksCss from './workload-marks.module.css';
+import * as css from './workloads.module.css';
 
 /** A task that has long left its host's picture comes back while it's pointed at, without moving anything. */
 export function PastTask({ row, drawing }: { row: HostRow; drawing: Drawing }): JSX.Element | null {
@@ -11,11 +13,11 @@ export function PastTask({ row, drawing }: { row: HostRow; drawing: Drawing }): 
   const foldsAt = row.workloads.find(({ id }) => id === task?.id)?.foldsAt ?? 0;
   if (!task || foldsAt > (clock.peek()?.now ?? 0)) return null;
   return (
-    <p class="figure past-task" data-thing="task" data-lit="true">
+    <p class={`${css.figure} ${workloadMarksCss.pastTask}`} data-thing="task" data-lit="true">
       <Hex colour={drawing.palette.of(task.serviceId)} label={task.label} look="past" />
-      <span class="who">
+      <span class={css.who}>
         <b class="mono">{task.name}</b>
-        <span class="word">{task.word}</span>
+        <span class={css.word}>{task.word}</span>
       </span>
     </p>
   );

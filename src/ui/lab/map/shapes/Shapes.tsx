@@ -12,6 +12,9 @@ import { Label } from './Label.tsx';
 import { paintOf } from './paint.ts';
 import { ThingButton } from './ThingButton.tsx';
 import { WorkloadList } from './WorkloadList.tsx';
+import * as amountsCss from './amounts.module.css';
+import * as mapLayoutCss from '../map-layout.module.css';
+import * as css from './shapes.module.css';
 
 export function Shapes({ shapes, drawing }: { shapes: readonly Shape[]; drawing: Drawing }): JSX.Element {
   // A list of workloads keeps its focus and its seats when other kinds of shape come and go.
@@ -48,7 +51,7 @@ function OneShape({ shape, drawing }: { shape: Shape; drawing: Drawing }): JSX.E
     return (
       <button
         type="button"
-        class="shape-choice"
+        class={css.shapeChoice}
         aria-pressed={shape.isChosen}
         data-tone={shape.tone}
         onClick={() => (subject.value = shape.subject)}
@@ -69,20 +72,33 @@ function OneShape({ shape, drawing }: { shape: Shape; drawing: Drawing }): JSX.E
 
 type Drawn = Exclude<Shape, { is: 'workloads' | 'ports' | 'choice' }>;
 
+const kinds: Readonly<Record<Drawn['is'], string>> = {
+  text: css.shapeText,
+  hex: css.shapeHex,
+  emblem: css.shapeEmblem,
+  tag: css.shapeTag,
+  store: amountsCss.shapeStore,
+  meter: amountsCss.shapeMeter,
+  gauge: amountsCss.shapeGauge,
+  cells: amountsCss.shapeCells,
+  row: css.shapeRow,
+  column: css.shapeColumn,
+  spec: css.shapeSpec,
+};
+
 function classesOf(shape: Drawn): string {
   const isGroup = shape.is === 'row' || shape.is === 'column';
-  return Object.entries({
-    [`shape-${shape.is}`]: true,
-    bold: shape.is === 'text' && shape.isBold,
-    long: shape.is === 'text' && shape.isLong,
-    dashed: 'isDashed' in shape && shape.isDashed,
-    framed: isGroup && (shape.tone ?? shape.colour ?? shape.isDashed),
-    spread: isGroup && shape.spread,
-    sequence: isGroup && shape.isSequence,
-    stack: isGroup && shape.isStack,
-  })
-    .flatMap(([name, applies]) => (applies ? name : []))
-    .join(' ');
+  const classes = [
+    kinds[shape.is],
+    shape.is === 'text' && shape.isBold && css.bold,
+    shape.is === 'text' && shape.isLong && css.long,
+    'isDashed' in shape && shape.isDashed && css.dashed,
+    isGroup && (shape.tone ?? shape.colour ?? shape.isDashed) && css.framed,
+    isGroup && shape.spread && mapLayoutCss.spread,
+    isGroup && shape.isSequence && css.sequence,
+    isGroup && shape.isStack && css.stack,
+  ];
+  return classes.filter(Boolean).join(' ');
 }
 
 function Inside({ shape, drawing }: { shape: Drawn; drawing: Drawing }): JSX.Element {
@@ -112,7 +128,7 @@ function Named({ shape, drawing }: { shape: Extract<Drawn, { text: string }>; dr
     <>
       {shape.is === 'store' ? <Vessel shape={shape} /> : icon && <Icon name={icon} size={14} />}
       {text && (
-        <span class="words" title={shape.is === 'text' && shape.isLong ? plain(text) : undefined}>
+        <span class={css.words} title={shape.is === 'text' && shape.isLong ? plain(text) : undefined}>
           {thing ? <ThingButton {...{ thing, drawing }}>{name}</ThingButton> : name}
           {'note' in shape && shape.note && (
             <small>

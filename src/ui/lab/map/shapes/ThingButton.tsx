@@ -5,6 +5,8 @@ import { Popover } from '../../../controls/Popover.tsx';
 import type { Thing } from '../model/things.ts';
 import { usePointer } from '../use-pointer.ts';
 import type { Drawing } from './drawing.ts';
+import * as moreMenuCss from '../../../controls/more-menu.module.css';
+import * as css from './shapes.module.css';
 
 const ThingDetails = lazy(() => import('./ThingDetails.tsx'));
 
@@ -23,7 +25,7 @@ interface Props {
 export function ThingButton({ thing, drawing: { host, targets, t }, children }: Props): JSX.Element {
   const [isOpen, setOpen] = useState(false);
   return (
-    <span class="thing">
+    <span class={css.thing}>
       <button
         type="button"
         ref={connectPopover}
@@ -33,7 +35,7 @@ export function ThingButton({ thing, drawing: { host, targets, t }, children }: 
       >
         {children}
       </button>
-      <Popover class="menu-panel" isOpen={isOpen} onToggle={setOpen}>
+      <Popover class={moreMenuCss.menuPanel} isOpen={isOpen} onToggle={setOpen}>
         <ThingDetails {...{ thing, t }} />
       </Popover>
     </span>

@@ -7,6 +7,7 @@ import { factsOf, type Facts } from '../../pointing/facts.ts';
 import { Commands } from '../Commands.tsx';
 import { withholdsDetails } from '../../pointing/withheld.ts';
 import type { Thing } from '../model/things.ts';
+import * as css from './workload-marks.module.css';
 
 /** What a service, network, volume, secret or config has in its popover. */
 export default function ThingDetails({ thing }: { thing: Thing; t: Messages }): JSX.Element {
@@ -16,7 +17,7 @@ export default function ThingDetails({ thing }: { thing: Thing; t: Messages }): 
     page && !withholdsDetails(page) ? (page.diagrams.illustration.value?.still?.view ?? page.drawn.view) : undefined;
   const facts = Object.entries(view ? factsOf(thing, view) : {}).filter(([, value]) => value);
   return (
-    <section class="workload-details" role="group" aria-label={thing.key} onClickCapture={closeAfterChoice}>
+    <section class={css.workloadDetails} role="group" aria-label={thing.key} onClickCapture={closeAfterChoice}>
       <p>
         <b class="mono">{thing.key}</b>
         {w.kinds[thing.kind]}

@@ -10,6 +10,7 @@ import { WhyButton } from '../../why/WhyButton.tsx';
 import { briefError } from '../brief-error.ts';
 import { predecessorsOf, stateWord } from '../model/tasks.ts';
 import { isStandalone, thingOf, type Workload } from '../model/workloads.ts';
+import * as css from './workload-marks.module.css';
 
 interface Props {
   workload: Workload;
@@ -45,7 +46,7 @@ export default function WorkloadDetails(props: Props): JSX.Element {
   // A question may be about any of them.
   const facts = diagrams?.hidesCause.value && diagrams.awaitsAnswer.value ? [] : factsOf(props);
   return (
-    <section class="workload-details" role="group" aria-label={name} onClickCapture={closeAfterChoice}>
+    <section class={css.workloadDetails} role="group" aria-label={name} onClickCapture={closeAfterChoice}>
       <p>
         <b class="mono">{row?.name ?? name}</b>
         <Status {...{ glyph, word }} />
@@ -67,7 +68,7 @@ export default function WorkloadDetails(props: Props): JSX.Element {
       )}
       {earlier.length > 0 && <b>{fill(t.pastTasks, { n: earlier.length })}</b>}
       {earlier.map((each) => (
-        <p key={each.id} class="earlier">
+        <p key={each.id}>
           <span class="mono">{view.swarm!.nodes[each.task!.nodeId]?.hostname}</span>
           <Status glyph={each.glyph} word={each.word} />
           <WhyButton {...aboutTask(each)} />

@@ -3,7 +3,7 @@ import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { lazy } from '../../../controls/lazy.tsx';
 import { Popover } from '../../../controls/Popover.tsx';
 import { Icon } from '../../../controls/icons.tsx';
-import { Glyph, Hex } from '../../../controls/status.tsx';
+import { Glyph, Hex, statusColor } from '../../../controls/status.tsx';
 import { useStage } from '../../context.tsx';
 import { code, partsOf } from '../model/code.ts';
 import type { Annotation } from '../model/picture.ts';
@@ -13,6 +13,9 @@ import { connectPopover } from './ThingButton.tsx';
 import type { Drawing } from './drawing.ts';
 import { Breakable, Label } from './Label.tsx';
 import { arrive, isWatched } from './motion.ts';
+import * as moreMenuCss from '../../../controls/more-menu.module.css';
+import * as css from './workload-marks.module.css';
+import * as workloadsCss from './workloads.module.css';
 
 const WorkloadDetails = lazy(() => import('./WorkloadDetails.tsx'));
 
@@ -44,7 +47,7 @@ export function WorkloadItem({ item, drawing }: Props): JSX.Element {
     <>
       <button
         type="button"
-        class={look === 'past' ? 'cell past' : 'cell'}
+        class={look === 'past' ? `${css.cell} ${css.past}` : css.cell}
         ref={connectPopover}
         aria-expanded={isOpen}
         title={partsOf(about.join('\n')).join('')}
@@ -53,19 +56,19 @@ export function WorkloadItem({ item, drawing }: Props): JSX.Element {
         {...targets.target(id)}
         {...pointer}
       >
-        <span class="figure" ref={figure} role="img" aria-label={partsOf(about.join('. ')).join('')}>
-          <span class="symbol">
+        <span class={workloadsCss.figure} ref={figure} role="img" aria-label={partsOf(about.join('. ')).join('')}>
+          <span class={css.symbol}>
             <Hex
               {...symbolOf(item, palette.of)}
               isDone={glyph === 'complete' && look === 'past'}
               {...(count > 1 && { label: `×${count}` })}
             />
             {badgedStates.has(glyph) && (
-              <span class={`state-badge st-${glyph}`}>
+              <span class={`${css.stateBadge} ${statusColor(glyph)}`}>
                 <Glyph name={glyph} />
               </span>
             )}
-            <span class="badges">
+            <span class={css.badges}>
               {badges.map((badge) => (
                 <span key={badge.icon} data-tone={badge.tone ?? 'accent'}>
                   <Icon name={badge.icon} />
@@ -73,13 +76,17 @@ export function WorkloadItem({ item, drawing }: Props): JSX.Element {
               ))}
             </span>
           </span>
-          <span class="who">
+          <span class={workloadsCss.who}>
             <Label text={code(name)} />
             {glyph !== 'running' && !(tone && note) ? (
-              <span class={`word st-${glyph === 'orphaned' && look === 'past' ? 'shutdown' : glyph}`}>{state}</span>
+              <span
+                class={`${workloadsCss.word} ${statusColor(glyph === 'orphaned' && look === 'past' ? 'shutdown' : glyph)}`}
+              >
+                {state}
+              </span>
             ) : (
               note && (
-                <i class="note">
+                <i class={workloadsCss.note}>
                   <Breakable text={note} />
                 </i>
               )
@@ -87,7 +94,7 @@ export function WorkloadItem({ item, drawing }: Props): JSX.Element {
           </span>
         </span>
       </button>
-      <Popover class="menu-panel" isOpen={isOpen} onToggle={setOpen}>
+      <Popover class={moreMenuCss.menuPanel} isOpen={isOpen} onToggle={setOpen}>
         <WorkloadDetails workload={item} {...{ view, t }} />
       </Popover>
     </>

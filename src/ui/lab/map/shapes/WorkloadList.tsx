@@ -8,6 +8,9 @@ import { symbolOf } from '../model/workloads.ts';
 import type { Drawing } from './drawing.ts';
 import { useSeats } from './use-seats.ts';
 import { WorkloadItem } from './WorkloadItem.tsx';
+import * as shapesCss from './shapes.module.css';
+import * as workloadMarksCss from './workload-marks.module.css';
+import * as css from './workloads.module.css';
 
 interface Props {
   shape: Extract<Shape, { is: 'workloads' }>;
@@ -24,25 +27,25 @@ export function WorkloadList({ shape, drawing, draw }: Props): JSX.Element {
   const list = useRef<HTMLUListElement>(null);
   const seats = useSeats(list, items);
   return (
-    <ul class="cells" ref={list}>
+    <ul class={css.cells} ref={list}>
       {items.length === 0 && <li class="vh">{view.swarm ? t.noTasks : t.noContainers}</li>}
       {seats.map((seat, i) => {
-        if (!seat) return <li key={i} class="vacant" aria-hidden="true" />;
+        if (!seat) return <li key={i} class={css.vacant} aria-hidden="true" />;
         const { item, hasLeft } = seat;
         const isRepeat = seats.slice(0, i).some((other) => other?.item.owner === item.owner && !other.hasLeft);
         const isKnown = isRepeat || drawing.specified === item.owner;
         const marks = { 'data-dimmed': item.isDimmed || undefined, 'data-known': isKnown || undefined };
         return hasLeft ? (
-          <li key={`${item.id} gone`} class="figure leaving" aria-hidden="true" {...marks}>
+          <li key={`${item.id} gone`} class={`${css.figure} ${workloadMarksCss.leaving}`} aria-hidden="true" {...marks}>
             <Hex {...symbolOf(item, palette.of)} look="past" />
-            <span class="who">
+            <span class={css.who}>
               <b class="mono">{item.name}</b>
             </span>
           </li>
         ) : (
           <li key={item.id} data-marked={item.tone} {...marks}>
             <WorkloadItem {...{ item, drawing }} />
-            {item.below?.length ? <div class="shape-column">{draw(item.below)}</div> : null}
+            {item.below?.length ? <div class={shapesCss.shapeColumn}>{draw(item.below)}</div> : null}
           </li>
         );
       })}

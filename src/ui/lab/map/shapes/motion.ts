@@ -1,5 +1,8 @@
 import type { Stage } from '../../diagrams/stage.ts';
 import { prefersStill, watchableSpeed } from '../../motion.ts';
+import * as css from '../machines.module.css';
+import * as workloadMarksCss from './workload-marks.module.css';
+import * as workloadsCss from './workloads.module.css';
 
 /* How tasks come, go and make room. Only a task's figure moves, so that links can be measured meanwhile. */
 
@@ -24,7 +27,7 @@ function travel(figure: HTMLElement, start: DOMRect, from: Keyframe = {}): void 
 export function arrive(figure: HTMLElement, id: string): void {
   // By then, the whole picture has been fitted.
   queueMicrotask(() => {
-    const place = figure.closest('.map')?.querySelector(`[data-anchor="${CSS.escape(`slot ${id}`)}"]`);
+    const place = figure.closest(`.${css.map}`)?.querySelector(`[data-anchor="${CSS.escape(`slot ${id}`)}"]`);
     const small = { scale: 0.5, opacity: 0.3, offset: 0 };
     if (place?.checkVisibility()) travel(figure, place.getBoundingClientRect(), small);
     else figure.animate([small], timing);
@@ -33,7 +36,7 @@ export function arrive(figure: HTMLElement, id: string): void {
 
 /** Call this just before a list of tasks is redrawn. Those that stay then slide to their new places. */
 export function makeRoom(list: HTMLElement): void {
-  const before = [...list.querySelectorAll<HTMLElement>('.cell > .figure')].map(
+  const before = [...list.querySelectorAll<HTMLElement>(`.${workloadMarksCss.cell} > .${workloadsCss.figure}`)].map(
     (figure) => [figure, figure.parentElement!.getBoundingClientRect()] as const,
   );
   queueMicrotask(() => {

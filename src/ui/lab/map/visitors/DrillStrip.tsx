@@ -4,6 +4,7 @@ import { richText } from '../../../controls/RichText.tsx';
 import { fill, type Locale, type Messages } from '../../../words/index.ts';
 import { useStage } from '../../context.tsx';
 import { code } from '../model/code.ts';
+import * as css from './visitors.module.css';
 
 /**
  * A drill's two numbers in words. Missing orders only count as lost at the end, because a restore may bring them back.
@@ -35,7 +36,7 @@ export function DrillStrip({ drill }: { drill: DrillView }): JSX.Element {
   const { locale, t } = useStage();
   const { end, output } = drill;
   return (
-    <div class="drill-strip">
+    <div class={css.drillStrip}>
       <b role="status">
         {richText(headline(drill, locale, t))}
         {!end && output && (

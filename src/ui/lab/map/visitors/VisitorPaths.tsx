@@ -11,6 +11,7 @@ import { MapGeometry } from './map-geometry.ts';
 import { pathData, routeOf, throughPort, toPort, type Point } from './routes.ts';
 import { containerAt } from './visits.ts';
 import { taskAt } from '../../../../lab/view/visits.ts';
+import * as css from './visitors.module.css';
 
 interface Props {
   /** It must have visitors. */
@@ -57,7 +58,7 @@ export function VisitorPaths({ view, hosts, t }: Props): JSX.Element {
           .map((stop) => map.branch(stop.host, (taskAt(view, stop) ?? containerAt(view, stop))?.id))
           .filter((branch) => branch !== undefined),
       );
-    const flying = (dots.current ??= new Dots(element.querySelector('.dots')!));
+    const flying = (dots.current ??= new Dots(element.querySelector(`.${css.dots}`)!));
     return stage.clock.subscribe((clock) => {
       // Dots that froze on their way would look like a lab that hangs.
       if (clock && !clock.isResting && stage.isReady)
@@ -67,13 +68,13 @@ export function VisitorPaths({ view, hosts, t }: Props): JSX.Element {
   });
 
   return (
-    <div class="entrance" ref={entrance}>
+    <div class={css.entrance} ref={entrance}>
       <svg aria-hidden="true">
-        <path class="working" />
-        <path class="broken" />
+        <path data-lines="working" />
+        <path data-lines="broken" />
       </svg>
-      <i class="source" />
-      <div class="doors">
+      <i class={css.source} />
+      <div class={css.doors}>
         {hosts.map(({ name, address, node }) => {
           const isOpen = published ? published.at.some(({ host }) => host.name === name) : false;
           return (
@@ -81,7 +82,7 @@ export function VisitorPaths({ view, hosts, t }: Props): JSX.Element {
               {(node !== undefined || entries.includes(name)) && (
                 <span data-entry={name}>
                   <PortLink address={isOpen ? address : undefined} port={port} t={t}>
-                    <span class="address">{address}</span>:{port}
+                    <span class={css.address}>{address}</span>:{port}
                   </PortLink>
                 </span>
               )}
@@ -89,8 +90,8 @@ export function VisitorPaths({ view, hosts, t }: Props): JSX.Element {
           );
         })}
       </div>
-      <div class={published?.mode === 'ingress' ? 'mesh' : 'mesh absent'}>{t.visitors.mesh}</div>
-      <div class="dots" aria-hidden="true" />
+      <div class={published?.mode === 'ingress' ? css.mesh : `${css.mesh} ${css.absent}`}>{t.visitors.mesh}</div>
+      <div class={css.dots} aria-hidden="true" />
     </div>
   );
 }
@@ -134,7 +135,7 @@ function drawLines(
     }
   }
   for (const [kind, all] of Object.entries(lines)) {
-    const path = entrance.querySelector(`path.${kind}`)!;
+    const path = entrance.querySelector(`[data-lines=${kind}]`)!;
     const data = pathData(all);
     if (path.getAttribute('d') !== data) path.setAttribute('d', data);
   }

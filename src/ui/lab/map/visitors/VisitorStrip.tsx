@@ -5,6 +5,7 @@ import { fill, type Messages } from '../../../words/index.ts';
 import { useStage } from '../../context.tsx';
 import type { Palette } from '../model/services.ts';
 import { marksShown, sentenceOf, summarize, versionName, type Version, type VisitSummary } from './visits.ts';
+import * as css from './visitors.module.css';
 
 interface Props {
   view: View;
@@ -30,19 +31,19 @@ function VisitorMarks({ view, palette, t, summary }: Props & { summary: VisitSum
   const w = t.visitors;
   const look = ({ serviceId, isOld }: Version) => {
     const colour = serviceId === undefined ? 'accent' : `svc-${palette.of(serviceId)}`;
-    return { class: isOld ? 'old' : undefined, style: `--mark: var(--${colour})` };
+    return { class: isOld ? css.old : undefined, style: `--mark: var(--${colour})` };
   };
   const [kind] = failures.size === 1 ? failures.keys() : [];
   return (
-    <div class="visits" role="group" aria-label={w.title}>
+    <div class={css.visits} role="group" aria-label={w.title}>
       <b aria-hidden="true">{w.title}</b>
-      <span class="tape" aria-hidden="true" style={{ '--marks': marksShown }}>
-        {marks.map(({ id, version }) => (version ? <i key={id} {...look(version)} /> : <i key={id} class="bad" />))}
+      <span class={css.tape} aria-hidden="true" style={{ '--marks': marksShown }}>
+        {marks.map(({ id, version }) => (version ? <i key={id} {...look(version)} /> : <i key={id} class={css.bad} />))}
       </span>
-      <span class="key">
+      <span class={css.key}>
         {/* A drill has its own count, which goes further back. */}
         {view.drill ? null : failed > 0 ? (
-          <span class="failed" aria-hidden="true">
+          <span class={css.failed} aria-hidden="true">
             {fill(kind ? w.counts[kind] : w.failed, { n: failed })}
           </span>
         ) : (
@@ -58,7 +59,7 @@ function VisitorMarks({ view, palette, t, summary }: Props & { summary: VisitSum
           </span>
         ))}
       </span>
-      <p class="sentence">{sentenceOf(view, summary, t)}</p>
+      <p class={css.sentence}>{sentenceOf(view, summary, t)}</p>
       {visitors.state === 'resting' && <p>{w.resting}</p>}
     </div>
   );

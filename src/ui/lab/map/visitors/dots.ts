@@ -1,6 +1,7 @@
 import type { VisitView } from '../../../../lab/index.ts';
 import { prefersStill, watchableSpeed } from '../../motion.ts';
 import { sharesOf, type Point } from './routes.ts';
+import * as css from './visitors.module.css';
 
 /** Milliseconds of the lab's time for which a request is drawn. The real one takes about one. */
 const lifetime = 2000;
@@ -54,7 +55,7 @@ export class Dots {
       opacity: 1,
     }));
     const element = this.#layer.appendChild(document.createElement('i'));
-    if (visit.failure) element.className = 'bad';
+    if (visit.failure) element.className = css.bad;
     const end = { ...frames.at(-1), offset: 1, opacity: visit.failure ? 1 : 0 };
     this.#flying.set(visit.at, { element, animation: element.animate([...frames, end], lifetime) });
   }

@@ -1,4 +1,7 @@
 import type { Branch, Entrance, Point } from './routes.ts';
+import * as hostCss from '../host.module.css';
+import * as css from './visitors.module.css';
+import * as workloadMarksCss from '../shapes/workload-marks.module.css';
 
 /** Pixels between a task in a row and the line that runs above it. */
 const laneGap = 3;
@@ -19,9 +22,9 @@ export class MapGeometry implements Entrance {
     this.#yard = entrance.parentElement!;
     this.#origin = entrance.getBoundingClientRect();
     this.#zoom = this.#origin.width / entrance.offsetWidth;
-    const mesh = entrance.querySelector<HTMLElement>('.mesh')!;
+    const mesh = entrance.querySelector<HTMLElement>(`.${css.mesh}`)!;
     this.isSideways = mesh.offsetHeight > mesh.offsetWidth;
-    this.source = this.#pointOf(entrance.querySelector('.source')!, 0.5, 0.5);
+    this.source = this.#pointOf(entrance.querySelector(`.${css.source}`)!, 0.5, 0.5);
     this.mesh = this.#pointOf(mesh, 0.5, 0.5);
     const ports = [...entrance.querySelectorAll<HTMLElement>('[data-entry]')];
     const [across, down] = this.isSideways ? [1, 0.5] : [0.5, 0];
@@ -30,7 +33,7 @@ export class MapGeometry implements Entrance {
 
   /** To a task or a standalone container on a host. Undefined if the map has no such host. */
   branch(name: string, id = ''): Branch | undefined {
-    const host = this.#yard.querySelector(`.host[aria-label="${CSS.escape(name)}"]`);
+    const host = this.#yard.querySelector(`.${hostCss.host}[aria-label="${CSS.escape(name)}"]`);
     if (!host) return undefined;
     const cell = host.querySelector<HTMLElement>(`[data-target="${CSS.escape(id)}"]`);
     if (!cell) {
@@ -38,7 +41,10 @@ export class MapGeometry implements Entrance {
       return [this.isSideways ? { ...end, x: this.mesh.x } : { ...end, y: this.mesh.y }, end];
     }
     // The symbol may be on its way, but its offset is where it will stand.
-    const [corner, symbol] = [this.#pointOf(cell, 0, 0), cell.querySelector<HTMLElement>('.symbol')!];
+    const [corner, symbol] = [
+      this.#pointOf(cell, 0, 0),
+      cell.querySelector<HTMLElement>(`.${workloadMarksCss.symbol}`)!,
+    ];
     const [x, y] = [corner.x + symbol.offsetLeft + symbol.offsetWidth / 2, corner.y + symbol.offsetTop];
     const end = { x, y: y + laneGap };
     return this.isSideways

@@ -19,6 +19,10 @@ import {
 } from './geometry.ts';
 import { laneLine } from './lanes.ts';
 import { measure } from './measure.ts';
+import * as hostCss from '../host.module.css';
+import * as mapLayoutCss from '../map-layout.module.css';
+import * as shapesCss from '../shapes/shapes.module.css';
+import * as css from './wires.module.css';
 
 /** Milliseconds that a dot takes along a link. */
 const travelTime = 700;
@@ -39,7 +43,12 @@ export function Wires({ picture, step }: { picture: Picture; step: number | unde
       const now = measure(map);
       setMeasures((old) => (old && keyOf(old) === keyOf(now) ? old : now));
     });
-    for (const each of [map, ...map.querySelectorAll('.tier, .across, .yard, .columns [data-anchor]')])
+    for (const each of [
+      map,
+      ...map.querySelectorAll(
+        `.${hostCss.tier}, .${mapLayoutCss.across}, .${mapLayoutCss.yard}, .${mapLayoutCss.columns} [data-anchor]`,
+      ),
+    ])
       observer.observe(each);
     return () => observer.disconnect();
   }, [picture]);
@@ -53,13 +62,13 @@ export function Wires({ picture, step }: { picture: Picture; step: number | unde
       })
     : [];
   return (
-    <div class="wires" ref={layer} aria-hidden="true">
+    <div class={css.wires} ref={layer} aria-hidden="true">
       {measures &&
         frames.flatMap(({ hosts, text, count, tone }) =>
           outlinesOf(hosts, measures).map(({ left, top, right, bottom }, i) => (
             <p
               key={`${text} ${i}`}
-              class="enclosure"
+              class={css.enclosure}
               data-tone={tone}
               style={{ left, top, width: right - left, height: bottom - top }}
             >
@@ -70,12 +79,12 @@ export function Wires({ picture, step }: { picture: Picture; step: number | unde
         )}
       <svg>
         {measures && breaks.length > 0 && (
-          <path class="dashed" data-tone="bad" d={pathData(breaks.map((host) => breakAfter(host, measures)))} />
+          <path class={css.dashed} data-tone="bad" d={pathData(breaks.map((host) => breakAfter(host, measures)))} />
         )}
         {shown.map(({ link, line }) => (
           <path
             key={nameOf(link)}
-            class={link.isDashed ? 'dashed' : undefined}
+            class={link.isDashed ? css.dashed : undefined}
             d={pathData([line])}
             {...paintOf(link)}
           />
@@ -87,7 +96,11 @@ export function Wires({ picture, step }: { picture: Picture; step: number | unde
         )}
       </svg>
       {measures && breaks.length > 0 && (
-        <span class="wire-label break" data-tone="bad" style={at(breakLabelAt(breaks[0]!, measures))}>
+        <span
+          class={`${css.wireLabel} ${mapLayoutCss.wireBreak}`}
+          data-tone="bad"
+          style={at(breakLabelAt(breaks[0]!, measures))}
+        >
           {t.diagrams.noConnection}
         </span>
       )}
@@ -114,13 +127,13 @@ function Marks(props: { link: Link; line: readonly Point[]; labelAt: Point; step
         <Dot key={isPlayed ? 'step' : pulse} line={line} link={link} isPlayed={isPlayed} />
       )}
       {(label !== undefined || number !== undefined) && (
-        <span class="wire-label" style={at(labelAt)} {...paintOf(link)}>
-          {number !== undefined && <i class="pin">{number}</i>}
+        <span class={css.wireLabel} style={at(labelAt)} {...paintOf(link)}>
+          {number !== undefined && <i class={shapesCss.pin}>{number}</i>}
           {label && <Label text={label} />}
         </span>
       )}
       {stops && (
-        <span class="wire-stop" style={at(stops === 'at end' && !link.lanes ? shortOf(line) : line.at(-1)!)}>
+        <span class={css.wireStop} style={at(stops === 'at end' && !link.lanes ? shortOf(line) : line.at(-1)!)}>
           <Icon name="cross" size={11} />
         </span>
       )}
@@ -147,5 +160,5 @@ function Dot({ line, link, isPlayed }: { line: readonly Point[]; link: Link; isP
     }));
     dot.current!.animate(frames, isPlayed ? 0.75 * playback.stepTime : travelTime);
   }, [clock, playback, isPlayed]);
-  return <i class={isPlayed ? 'wire-dot played' : 'wire-dot'} ref={dot} />;
+  return <i class={isPlayed ? `${css.wireDot} ${css.played}` : css.wireDot} ref={dot} />;
 }

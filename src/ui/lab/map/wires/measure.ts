@@ -1,4 +1,7 @@
 import type { Box, Measures } from './geometry.ts';
+import * as css from '../host.module.css';
+import * as mapLayoutCss from '../map-layout.module.css';
+import * as workloadMarksCss from '../shapes/workload-marks.module.css';
 
 /** Reads where the browser has put a map's hosts and shapes. Texts wrap, so only it knows. */
 export function measure(map: HTMLElement): Measures {
@@ -18,12 +21,18 @@ export function measure(map: HTMLElement): Measures {
       .filter((each) => each.getClientRects().length > 0)
       .map((each) => [each.dataset['anchor']!, boxOf(each)]),
   );
-  const hosts = [...map.querySelectorAll<HTMLElement>('.host')]
+  const hosts = [...map.querySelectorAll<HTMLElement>(`.${css.host}`)]
     .map(({ dataset }) => dataset['anchor']!)
     .filter((name) => anchors.has(name));
-  const [first, second] = [...map.querySelectorAll('.host, .columns > *')].map(boxOf);
+  const [first, second] = [...map.querySelectorAll(`.${css.host}, .${mapLayoutCss.columns} > *`)].map(boxOf);
   const isStacked = first !== undefined && second !== undefined && second.top >= first.bottom;
-  const frame = first && boxOf(map.querySelector('.hosts, .columns')!);
+  const frame = first && boxOf(map.querySelector(`.${css.hosts}, .${mapLayoutCss.columns}`)!);
   const lane = frame ? (isStacked ? first.left - frame.left : first.top - frame.top) : 0;
-  return { anchors, workloads: [...map.querySelectorAll('.cell')].map(boxOf), hosts, isStacked, lane };
+  return {
+    anchors,
+    workloads: [...map.querySelectorAll(`.${workloadMarksCss.cell}`)].map(boxOf),
+    hosts,
+    isStacked,
+    lane,
+  };
 }

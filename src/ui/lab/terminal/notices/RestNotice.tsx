@@ -3,6 +3,7 @@ import { Icon } from '../../../controls/icons.tsx';
 import { fill, type Locale, type Messages } from '../../../words/index.ts';
 import { useLab } from '../../context.tsx';
 import { typeOn } from '../enter.ts';
+import * as css from './notice.module.css';
 
 const units = [
   ['hour', 3600],
@@ -25,7 +26,7 @@ export function RestNotice({ t }: { t: Messages }): JSX.Element | null {
     typeOn();
   };
   return (
-    <div class="notice" role="status">
+    <div class={css.notice} role="status">
       <Icon name="asleep" />
       <p class="grow">{fill(t.rested, { length: inWords(length, locale) })}</p>
       <button type="button" class="btn s quiet" onClick={close}>

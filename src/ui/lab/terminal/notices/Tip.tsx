@@ -3,6 +3,7 @@ import type { Messages } from '../../../words/index.ts';
 import { useLab } from '../../context.tsx';
 import { Icon } from '../../../controls/icons.tsx';
 import { richText } from '../../../controls/RichText.tsx';
+import * as css from './notice.module.css';
 
 /** Advice on the last command of the host in front, below the terminal. */
 export function Tip({ t }: { t: Messages }): JSX.Element | null {
@@ -10,7 +11,7 @@ export function Tip({ t }: { t: Messages }): JSX.Element | null {
   const tip = advice.tip.value?.[locale];
   if (tip === undefined) return null;
   return (
-    <div class="notice tip">
+    <div class={`${css.notice} ${css.tip}`}>
       <Icon name="bulb" />
       <p class="grow">{richText(tip)}</p>
       <button type="button" class="btn s quiet" onClick={() => advice.dismiss()}>

@@ -8,6 +8,7 @@ import { fill, type Messages } from '../../../words/index.ts';
 import { useLab } from '../../context.tsx';
 import { momentInWords, undo } from '../../time/moment-words.ts';
 import { enterTerminal } from '../enter.ts';
+import * as css from './notice.module.css';
 
 interface Trouble {
   readonly text: string;
@@ -28,7 +29,7 @@ export function Troubles({ t }: { t: Messages }): JSX.Element | null {
   if (!trouble && closed !== undefined) setClosed(undefined);
   if (page.lab.download.value === 'slow')
     return (
-      <div class="notice" role="status">
+      <div class={css.notice} role="status">
         {t.downloadSlow}
       </div>
     );
@@ -36,7 +37,7 @@ export function Troubles({ t }: { t: Messages }): JSX.Element | null {
   const last = trouble.offersUndo && page.capabilities.canUndo ? page.timeline.culprit() : undefined;
   const undoLabel = last && fill(t.backBefore, { what: momentInWords(page, last) });
   return (
-    <div class="notice wraps trouble" role="alert">
+    <div class={`${css.notice} ${css.wraps} ${css.trouble}`} role="alert">
       <p class="grow">{trouble.text}</p>
       {undoLabel && (
         <button type="button" class="btn s clip" title={undoLabel} onClick={() => undo(page, last)}>

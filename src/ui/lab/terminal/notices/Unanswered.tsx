@@ -10,6 +10,7 @@ import { Icon, type IconName } from '../../../controls/icons.tsx';
 import { typeOn } from '../enter.ts';
 import { richText } from '../../../controls/RichText.tsx';
 import { noticeWords } from '../../../words/sections/notice.ts';
+import * as css from './notice.module.css';
 
 interface Reason {
   icon: IconName;
@@ -63,11 +64,11 @@ export function Unanswered({ host, t }: { host: string; t: Messages }): JSX.Elem
   }, [text, announcer]);
   if (!reason) return null;
   return (
-    <div class="notice wraps">
+    <div class={`${css.notice} ${css.wraps}`}>
       <Icon name={reason.icon} />
       <p class="grow">
         {richText(reason.text)}
-        {reason.detail && <span class="queued mono clip">{reason.detail}</span>}
+        {reason.detail && <span class={`${css.queued} mono clip`}>{reason.detail}</span>}
       </p>
       <span class="row">
         {reason === queued && isBusy && button(w.interrupt, () => terminals.type(host, '\x03'))}

@@ -5,6 +5,7 @@ import { emulatorVersion, isOfOtherVersion } from '../../../../lab/script/header
 import type { Messages } from '../../../words/index.ts';
 import { Icon } from '../../../controls/icons.tsx';
 import { useLab } from '../../context.tsx';
+import * as css from './notice.module.css';
 
 /** Says, below the terminal, that the lab has another engine or comes from another version of the emulator. The lab can be used as it is. */
 export function VersionNotice({ t }: { t: Messages }): JSX.Element | null {
@@ -20,7 +21,7 @@ export function VersionNotice({ t }: { t: Messages }): JSX.Element | null {
     hasOtherEngine && fill(t.otherEngine, { engine: lab.header.topology.engine ?? 28 }),
   ];
   return (
-    <div class="notice" role="status">
+    <div class={css.notice} role="status">
       <Icon name="bulb" />
       <p class="grow">{sentences.filter(Boolean).join(' ')}</p>
       {isOwn && (

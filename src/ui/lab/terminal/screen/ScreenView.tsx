@@ -7,6 +7,7 @@ import { fill, type Messages } from '../../../words/index.ts';
 import { useLab } from '../../context.tsx';
 import { startScrolling } from '../../scrolling.ts';
 import { Ways } from '../Ways.tsx';
+import * as css from '../terminal.module.css';
 
 /** Preact leaves the content of an element with fixed HTML alone, so other code can fill it. */
 const unmanaged = { __html: '' };
@@ -16,7 +17,7 @@ export function ScreenView({ host, hidden, t }: { host: string; hidden: boolean;
   const page = useLab();
   const frame = useRef<HTMLDivElement>(null);
   const [notice] = useState(() => ({
-    __html: `<span class="waiting">${htmlText(t.starting)}</span> <span class="keys"></span>`,
+    __html: `<span class="${css.waiting}">${htmlText(t.starting)}</span> <span class="${css.keys}"></span>`,
   }));
   const [screen, setScreen] = useState<Screen>();
   useEffect(() => {
@@ -35,7 +36,8 @@ export function ScreenView({ host, hidden, t }: { host: string; hidden: boolean;
     <>
       {/* No ARIA role describes the keys of a terminal. */}
       <div
-        class="screen"
+        class={css.screen}
+        data-keeps-text
         ref={frame}
         role="group"
         aria-label={fill(t.terminalOf, { host })}
@@ -52,8 +54,8 @@ export function ScreenView({ host, hidden, t }: { host: string; hidden: boolean;
           screen.paste(withPlainSpaces(event.clipboardData?.getData('text/plain') ?? ''));
         }}
       >
-        <div class="starting-notice" dangerouslySetInnerHTML={notice} />
-        <div class="glass" dangerouslySetInnerHTML={unmanaged} />
+        <div class={css.startingNotice} dangerouslySetInnerHTML={notice} />
+        <div class={css.glass} dangerouslySetInnerHTML={unmanaged} />
       </div>
       {!hidden && screen && <Ways screen={screen} t={t} />}
     </>

@@ -4,6 +4,7 @@ import { useLab } from '../../context.tsx';
 import { useTypedAhead } from '../use-typed-ahead.ts';
 import { fill, type Messages } from '../../../words/index.ts';
 import { enterTerminal, typeOn } from '../enter.ts';
+import * as css from '../terminal.module.css';
 
 /** Scrolls to the last row. xterm shows whole rows from its top, so the same room stays free below them. */
 function showEnd(element: HTMLElement): void {
@@ -34,7 +35,7 @@ export function SnapshotRows({ host, t }: { host: string; t: Messages }): JSX.El
     // It scrolls, so it is a tab stop; Enter leads into the terminal, as on the terminal's own frame.
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
     <div
-      class="last-rows"
+      class={css.lastRows}
       ref={element}
       role="group"
       aria-label={fill(t.terminalOf, { host })}

@@ -54,7 +54,7 @@ export function headingsAbove(rows: readonly string[]): number | undefined {
 
 /**
  * Gives a row the attribute `data-name` while its name is scrolled out of sight, and the first row `data-headings` while
- * those of its table are. terminal.css shows them at the edges.
+ * those of its table are. terminal.module.css shows them at the edges.
  * @param frame the element that scrolls sideways
  */
 export function pinNames(frame: HTMLElement, terminal: Terminal): void {

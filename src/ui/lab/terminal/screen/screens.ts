@@ -3,6 +3,7 @@ import type { LabPage } from '../../lab-page.ts';
 import type { Screen } from './screen.ts';
 import { createScreen } from './xterm-screen.ts';
 import { typedText } from '../typed-text.ts';
+import * as css from '../terminal.module.css';
 
 /**
  * Shows a host's terminal in its element, where it stays for as long as the page does. The page's entry calls this for
@@ -33,7 +34,7 @@ export function showScreen({ lab, terminals, layout, editor }: LabPage, element:
   if (typed !== undefined) terminals.type(host, typed);
 
   // The notice that the terminal is starting stays until there is output.
-  const notice = element.querySelector<HTMLElement>('.starting-notice')!;
+  const notice = element.querySelector<HTMLElement>(`.${css.startingNotice}`)!;
   const stop = effect(() => void (notice.lastElementChild!.textContent = typedText(terminals.queuedKeys(host))));
   const printed = screen.terminal.onWriteParsed(() => {
     if (screen.lastRows(screen.size().rows) === '') return;

@@ -6,7 +6,7 @@ import type { Terminal } from '@xterm/xterm';
 export const cellWidth = ({ element, cols }: Terminal): number =>
   Number.parseFloat(element!.querySelector<HTMLElement>('.xterm-screen')!.style.width) / cols;
 
-/** Ends the terminal after the widest row on its screen, and its scroll bar. terminal.css clips the rest. */
+/** Ends the terminal after the widest row on its screen, and its scroll bar. terminal.module.css clips the rest. */
 export function limitWidth(terminal: Terminal): void {
   const width = usedColumns(terminal) * cellWidth(terminal) + (terminal.options.overviewRuler?.width ?? 0);
   terminal.element!.querySelector<HTMLElement>('.xterm-scrollable-element')!.style.width = `${Math.floor(width)}px`;

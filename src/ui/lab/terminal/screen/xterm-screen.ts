@@ -1,5 +1,6 @@
 import { FitAddon } from '@xterm/addon-fit';
 import { Terminal, type ITheme } from '@xterm/xterm';
+import '@xterm/xterm/css/xterm.css';
 import type { Screen } from './screen.ts';
 import { defaultTerminalSize } from '../../../../client/run.ts';
 import { cursorLine, lastRows } from './buffer-lines.ts';
@@ -8,6 +9,7 @@ import { LineMarks } from './line-marks.ts';
 import { Painter } from './painter.ts';
 import { keyHandler, startsTyping } from './terminal-keys.ts';
 import { TerminalModel } from './terminal-model.ts';
+import * as css from '../terminal.module.css';
 
 export interface ScreenEvents {
   onInput: (data: string) => void;
@@ -67,7 +69,7 @@ export function createScreen(element: HTMLElement, { onInput, onResize, onEdit }
   const fitting = new FitAddon();
   terminal.loadAddon(fitting);
   // FitAddon counts the padding of the parent as room, so the terminal gets a parent without padding.
-  const inner = element.querySelector<HTMLElement>('.glass')!;
+  const inner = element.querySelector<HTMLElement>(`.${css.glass}`)!;
   inner.replaceChildren();
   terminal.open(inner);
   shareCharacterWidths(inner);

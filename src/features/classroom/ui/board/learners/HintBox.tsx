@@ -6,6 +6,8 @@ import { classWords } from '../../../words/index.ts';
 import type { BoardState } from '../../state/board.ts';
 import { maxHintLength, suggestedHints } from './suggested-hints.ts';
 import { useLessonContent } from '../use-lesson-content.ts';
+import * as formsCss from '../../../../../ui/controls/forms.module.css';
+import * as css from './learner-panel.module.css';
 
 interface Props {
   readonly locale: Locale;
@@ -43,8 +45,8 @@ export function HintBox({ locale, board, row, lesson, alike }: Props): JSX.Eleme
     setStatus({ text, isSent: await board.act({ type: 'hint', text: text.trim() }, ids) });
   };
   return (
-    <div class="hint-box fields wide">
-      <div class="row wrapping">
+    <div class={`${css.hintBox} ${formsCss.fields} ${formsCss.wide}`}>
+      <div class={`row ${formsCss.wrapping}`}>
         <label for="hint-text" class="grow">
           {w.hintFor}
         </label>
@@ -67,7 +69,7 @@ export function HintBox({ locale, board, row, lesson, alike }: Props): JSX.Eleme
         value={text}
         onInput={(event) => setDraft(event.currentTarget.value)}
       />
-      <div class="row wrapping">
+      <div class={`row ${formsCss.wrapping}`}>
         <small class="grow">
           {isShared && fill(w.heldAlike, { n: alike.length })}{' '}
           <b role="status">{status?.text === text && (status.isSent ? w.sent : w.unsent)}</b>

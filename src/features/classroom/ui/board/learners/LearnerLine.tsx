@@ -12,6 +12,7 @@ import { hasHandUp, isAway, isStuck } from '../../state/board-order.ts';
 import { incidentCount, placeInExam } from '../../state/tally.ts';
 import { durationInWords } from '../durations.ts';
 import { StepCells, type StepState } from './StepCells.tsx';
+import * as css from './learner-table.module.css';
 
 interface Props {
   readonly locale: Locale;
@@ -48,7 +49,7 @@ export function LearnerLine({
       columns && (row.standing ? lesson === columns : row.lab === 0) ? (
         <StepCells w={w} states={columns.steps.map(({ id }) => stateOf(row, id, stuck))} />
       ) : (
-        <td class="place" colSpan={columns?.steps.length} title={shift ? undefined : lesson?.title}>
+        <td class={css.place} colSpan={columns?.steps.length} title={shift ? undefined : lesson?.title}>
           {placeOf(row, lesson, shift, w)}
         </td>
       ),
@@ -58,27 +59,30 @@ export function LearnerLine({
   const spent = standing?.shift ? standing.shift.seconds * 1000 : row.heldSince && now - row.heldSince;
   const unmet = stuck ? standing?.unmet?.text[locale] : undefined;
   return (
-    <tr class={stuck ? 'stuck' : hand ? 'asking' : away ? 'away' : ''} aria-current={isChosen ? 'true' : undefined}>
-      <th scope="row" class="learner">
+    <tr
+      class={stuck ? css.stuck : hand ? css.asking : away ? css.away : ''}
+      aria-current={isChosen ? 'true' : undefined}
+    >
+      <th scope="row" class={css.learner}>
         <button type="button" onClick={onChoose}>
           {row.name}
         </button>
         {hand && <span class="vh">{w.hand}</span>}
       </th>
       {progress}
-      <td class="spent">
+      <td class={css.spent}>
         {!shift && lesson && hasFinished(row, lesson) ? (
-          <span class="finished">{w.finished}</span>
+          <span class={css.finished}>{w.finished}</span>
         ) : (
           !away && spent !== undefined && durationInWords(spent, w)
         )}
       </td>
-      <td class="held">
+      <td class={css.held}>
         <div>
           {unmet && <Icon name="cross" size={12} />}
           <p class="grow">
-            {standing?.runs && !away && <b class="warn">{w.runs} </b>}
-            {row.tooLarge && <b class="warn">{w.labTooLarge} </b>}
+            {standing?.runs && !away && <b class={css.warn}>{w.runs} </b>}
+            {row.tooLarge && <b class={css.warn}>{w.labTooLarge} </b>}
             {unmet ? richText(unmet) : command}
             {row.seen === 0 && w.notHereYet}
           </p>
@@ -102,7 +106,7 @@ export function LearnerLine({
 
 /** Wraps between words. Unlike in a lesson, a long word such as a token wraps too, so that nothing is out of sight. */
 const Command = ({ line }: { line: string }): JSX.Element => (
-  <code class="command">
+  <code class={css.command}>
     {line.split(/(\s+)/).map((word, i) =>
       i % 2 === 1 || isLong(word) ? (
         word

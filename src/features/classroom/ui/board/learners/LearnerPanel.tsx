@@ -14,6 +14,9 @@ import { HintBox } from './HintBox.tsx';
 import { MirrorView } from './MirrorView.tsx';
 import { ShowButton } from './ShowButton.tsx';
 import { useShowGate } from './use-show-gate.tsx';
+import * as badgeCss from '../../../../../ui/controls/badge.module.css';
+import * as formsCss from '../../../../../ui/controls/forms.module.css';
+import * as css from './learner-panel.module.css';
 
 interface Props {
   readonly locale: Locale;
@@ -40,12 +43,12 @@ export function LearnerPanel({ locale, board, row, lesson, learners, now, onRemo
     void board.act({ type: 'ask' }, [id]);
   };
   return (
-    <section class="learner-panel" aria-label={fill(w.clusterOf, { name })}>
+    <section class={css.learnerPanel} aria-label={fill(w.clusterOf, { name })}>
       <header>
-        <div class="row wrapping">
+        <div class={`row ${formsCss.wrapping}`}>
           <h2>{name}</h2>
           {isHere && lesson && heldSince !== undefined && (
-            <span class={isStuck(row, now) ? 'badge bad' : 'badge'}>
+            <span class={isStuck(row, now) ? `${badgeCss.badge} ${badgeCss.bad}` : badgeCss.badge}>
               {fill(w.timeOnStep, { time: durationInWords(now - heldSince, w), n: stepNumber(row, lesson) })}
             </span>
           )}
@@ -85,7 +88,7 @@ export function LearnerPanel({ locale, board, row, lesson, learners, now, onRemo
           onInput={agreed && isRunning ? (terminal, keys) => void board.typeAlong(id, terminal, keys) : undefined}
         />
       ) : (
-        <p class="mirror none">{w.noLabYet}</p>
+        <p class={`${css.mirror} ${css.none}`}>{w.noLabYet}</p>
       )}
       {isRunning && <HintBox {...{ locale, board, row, alike }} lesson={lesson?.id} />}
       {gate.dialog}

@@ -10,6 +10,7 @@ import { hasHandUp, isAttending, isAway, isStuck } from '../../state/board-order
 import { placesInExam } from '../../state/tally.ts';
 import { LearnerLine } from './LearnerLine.tsx';
 import { StepHexagon } from './StepCells.tsx';
+import * as css from './learner-table.module.css';
 
 interface Props {
   readonly locale: Locale;
@@ -56,7 +57,7 @@ export function LearnerTable({ locale, board, learners, revisions, now, chosen, 
   const longestName = Math.max(...learners.map(({ name }) => name.length));
   return (
     <>
-      <div class="class-summary">
+      <div class={css.classSummary}>
         {figures.map(
           ([name, figure]) =>
             figure !== undefined && (
@@ -66,7 +67,7 @@ export function LearnerTable({ locale, board, learners, revisions, now, chosen, 
             ),
         )}
         {columns && (
-          <span class="step-key" aria-hidden="true">
+          <span class={css.stepKey} aria-hidden="true">
             {(['solved', 'doing', 'stuck', 'open'] as const).map((state) => (
               <span key={state}>
                 <StepHexagon state={state} /> {w[state]}
@@ -76,15 +77,15 @@ export function LearnerTable({ locale, board, learners, revisions, now, chosen, 
         )}
       </div>
       <table
-        class="learner-table"
+        class={css.learnerTable}
         aria-label={w.learners}
         style={{ '--steps': columns?.steps.length ?? 1, '--letters': longestName }}
       >
         <thead>
           <tr>
-            <th scope="col" class="learner">
+            <th scope="col" class={css.learner}>
               {columns && (
-                <span class="step-labels" aria-hidden="true">
+                <span class={css.stepLabels} aria-hidden="true">
                   <b>{w.stepLabels.step}</b> <small>{w.stepLabels.count}</small>
                 </span>
               )}
@@ -94,19 +95,19 @@ export function LearnerTable({ locale, board, learners, revisions, now, chosen, 
               const reached = steps.filter((n) => n > i).length;
               const label = fill(w.stepColumn, { n: i + 1, title, count: reached });
               return (
-                <th scope="col" class="mark" key={id} title={label} aria-label={label}>
+                <th scope="col" class={css.mark} key={id} title={label} aria-label={label}>
                   <b>{i + 1}</b> <small>{reached}</small>
                 </th>
               );
             }) ?? (
-              <th scope="col" class="place">
+              <th scope="col" class={css.place}>
                 {w.place}
               </th>
             )}
-            <th scope="col" class="spent">
+            <th scope="col" class={css.spent}>
               {w.time}
             </th>
-            <th scope="col" class="held">
+            <th scope="col" class={css.held}>
               {columns && <b>{columns.title}</b>} {w.heldBy}
             </th>
           </tr>

@@ -2,6 +2,7 @@ import type { ComponentChildren, JSX } from 'preact';
 import { fill } from '../../../../../ui/words/index.ts';
 import type { ClassWords } from '../../../words/index.ts';
 import type { LessonChoice } from '../../teach/LessonOptions.tsx';
+import * as resultsTableCss from '../../../../../ui/controls/results-table.module.css';
 
 /** The learners of one lesson, with a column for each step. The board names the last column. */
 export function LessonTable(props: {
@@ -13,8 +14,8 @@ export function LessonTable(props: {
 }): JSX.Element {
   const { w, lesson, last, children } = props;
   return (
-    <div class="scroll">
-      <table class="board">
+    <div class={resultsTableCss.scroll}>
+      <table class={resultsTableCss.board}>
         <caption>{lesson?.title ?? w.freeLab}</caption>
         <thead>
           <tr>

@@ -12,6 +12,9 @@ import { DiagramView } from '../../../../../ui/lab/diagrams/DiagramView.tsx';
 import { startScrolling } from '../../../../../ui/lab/scrolling.ts';
 import Timeline from '../../../../../ui/lab/time/Timeline.tsx';
 import type { LessonChoice } from '../../teach/LessonOptions.tsx';
+import * as css from './learner-panel.module.css';
+import * as terminalCss from '../../../../../ui/lab/terminal/terminal.module.css';
+import * as timeCss from '../../../../../ui/lab/time/time.module.css';
 
 interface Props {
   readonly name: string;
@@ -52,14 +55,14 @@ export function MirrorView({ name, w, locale, ask, every, steps, onInput, childr
     };
   }, [every, locale]);
   const page = mirror?.page.value;
-  if (!page || isTooLarge) return <p class="mirror none">{isTooLarge ? w.labTooLarge : t.loading}</p>;
+  if (!page || isTooLarge) return <p class={`${css.mirror} ${css.none}`}>{isTooLarge ? w.labTooLarge : t.loading}</p>;
   // Keys reach the learner's present, which the teacher doesn't see from an earlier moment.
   const type = page.lab.phase.is === 'past' ? undefined : onInput;
   return (
     <LabContext.Provider value={page}>
-      <div class="mirror">
+      <div class={css.mirror}>
         {hasMap && <DiagramView view={page.drawn.view} t={t} />}
-        <div class="mirror-terminal">
+        <div class={css.mirrorTerminal}>
           <p class="row">
             <b class="mono grow">{page.terminals.active}</b>
             <span class="mute">{type ? w.canType : w.readOnly}</span>
@@ -69,7 +72,7 @@ export function MirrorView({ name, w, locale, ask, every, steps, onInput, childr
           </p>
           <MirrorScreen label={fill(type ? w.terminalOpen : w.terminalOf, { name })} onInput={type} />
         </div>
-        <div class="time">
+        <div class={timeCss.time}>
           <Timeline {...{ t, steps }} />
         </div>
       </div>
@@ -105,8 +108,8 @@ function MirrorScreen(props: { label: string; onInput: Props['onInput'] }): JSX.
   return (
     // As in a lab: the frame is the tab stop, Enter enters the terminal, Esc and Tab leave it.
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
-    <div class="screen" ref={frame} role="group" aria-label={label} tabIndex={0}>
-      <div class="glass" />
+    <div class={terminalCss.screen} ref={frame} role="group" aria-label={label} tabIndex={0}>
+      <div class={terminalCss.glass} />
     </div>
   );
 }

@@ -1,5 +1,7 @@
 import type { JSX } from 'preact';
 import type { ClassWords } from '../../../words/index.ts';
+import * as css from './learner-table.module.css';
+import * as resultsTableCss from '../../../../../ui/controls/results-table.module.css';
 
 /** `shown`: solved after the solution was shown; `reported`: a hand-in code says that it is solved; `unknown`: a hand-in file could not be checked. */
 export type StepState = 'solved' | 'shown' | 'stuck' | 'doing' | 'open' | 'reported' | 'unknown';
@@ -14,7 +16,7 @@ const paths: Readonly<Partial<Record<StepState, string>>> = {
 };
 
 export const StepHexagon = ({ state }: { state: StepState }): JSX.Element => (
-  <svg class="step-hexagon" data-state={state} viewBox="0 0 16 16" aria-hidden="true">
+  <svg class={css.stepHexagon} data-state={state} viewBox="0 0 16 16" aria-hidden="true">
     <polygon points="4,1.5 12,1.5 15.3,8 12,14.5 4,14.5 .7,8" />
     {paths[state] && <path d={paths[state]} />}
   </svg>
@@ -25,7 +27,15 @@ export function StepCells({ states, w }: { states: readonly StepState[]; w: Clas
   return (
     <>
       {states.map((state, i) => (
-        <td key={i} class={`mark ${state}`} title={state === 'shown' ? w.shown : undefined}>
+        <td
+          key={i}
+          class={
+            state === 'solved'
+              ? `${css.mark} ${resultsTableCss.mark} ${resultsTableCss.solved}`
+              : `${css.mark} ${resultsTableCss.mark}`
+          }
+          title={state === 'shown' ? w.shown : undefined}
+        >
           {state === 'unknown' ? <span aria-hidden="true">?</span> : <StepHexagon state={state} />}
           <span class="vh">{w[state]}</span>
         </td>

@@ -7,6 +7,8 @@ import { useRequest } from '../../state/use-request.ts';
 import { BoardLink } from './BoardLink.tsx';
 import { DeleteButton } from './DeleteButton.tsx';
 import type { TabProps } from '../tab-props.ts';
+import * as formsCss from '../../../../../ui/controls/forms.module.css';
+import * as marksCss from '../../marks/marks.module.css';
 
 type Props = Pick<TabProps, 'locale' | 'board'>;
 
@@ -23,7 +25,7 @@ function useChange(
     }, done);
   return [
     change,
-    <p key="outcome" role="status" tabIndex={-1} ref={status} class={problem || confirmation ? 'caution' : 'vh'}>
+    <p key="outcome" role="status" tabIndex={-1} ref={status} class={problem || confirmation ? marksCss.caution : 'vh'}>
       {problem || confirmation}
     </p>,
   ];
@@ -35,10 +37,10 @@ export function TeacherAccess({ locale, board }: Props): JSX.Element {
   const [change, outcome] = useChange(locale);
   const isRemembered = board.signIn.value?.isRemembered;
   return (
-    <section class="fields">
+    <section class={formsCss.fields}>
       <h2>{w.teacherLink}</h2>
       <p>{w.teacherLinkHelp}</p>
-      <div class="row wrapping" key={board.teacher.key}>
+      <div class={`row ${formsCss.wrapping}`} key={board.teacher.key}>
         <BoardLink w={cw} teacher={board.teacher} label={cw.copyTeacherLink} copied={cw.teacherLinkCopied} />
         <DeleteButton
           w={cw}
@@ -67,7 +69,7 @@ export function AssistantAccess({ locale, board }: Props): JSX.Element {
   const send = (route: string, done: string): void =>
     change(() => board.request(route).then(() => link.refresh()), done);
   return (
-    <section class="fields">
+    <section class={formsCss.fields}>
       <h2>{w.assistantLink}</h2>
       <p>{w.assistantHelp}</p>
       {key === null && (
@@ -76,7 +78,7 @@ export function AssistantAccess({ locale, board }: Props): JSX.Element {
         </button>
       )}
       {key && (
-        <div class="row wrapping" key={key}>
+        <div class={`row ${formsCss.wrapping}`} key={key}>
           <BoardLink
             w={cw}
             teacher={{ code: board.teacher.code, key }}

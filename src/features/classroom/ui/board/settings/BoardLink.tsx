@@ -5,6 +5,7 @@ import type { Teacher } from '../../state/own-classes.ts';
 import type { ClassWords } from '../../../words/index.ts';
 import { copyText } from '../../../../../ui/controls/clipboard.ts';
 import { useInvitation } from './Invitation.tsx';
+import * as formsCss from '../../../../../ui/controls/forms.module.css';
 
 interface Props {
   readonly w: ClassWords;
@@ -20,7 +21,7 @@ export function BoardLink({ w, teacher, label, copied }: Props): JSX.Element {
   const [isCopied, setCopied] = useState<boolean>();
   const link = new URL(`${document.documentElement.lang}/board/${teacherFragment(teacher)}`, root).href;
   return (
-    <div class="row wrapping">
+    <div class={`row ${formsCss.wrapping}`}>
       <button type="button" class="btn s" onClick={() => void copyText(link).then(setCopied)}>
         {label}
       </button>

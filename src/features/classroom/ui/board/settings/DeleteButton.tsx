@@ -1,6 +1,7 @@
 import { useId, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import type { ClassWords } from '../../../words/index.ts';
+import * as formsCss from '../../../../../ui/controls/forms.module.css';
 
 interface Props {
   readonly w: ClassWords;
@@ -17,7 +18,7 @@ export function DeleteButton({ w, label, question, confirmLabel = w.deleteNow, o
   const [isAsking, setAsking] = useState(false);
   const id = useId();
   return (
-    <span class="row wrapping">
+    <span class={`row ${formsCss.wrapping}`}>
       <button type="button" class="btn quiet" onClick={() => setAsking(!isAsking)}>
         {isAsking ? w.cancel : label}
       </button>

@@ -4,13 +4,14 @@ import { Dialog } from '../../../../../ui/controls/Dialog.tsx';
 import { classWords } from '../../../words/index.ts';
 import type { TabProps } from '../tab-props.ts';
 import { DeleteButton } from './DeleteButton.tsx';
+import * as formsCss from '../../../../../ui/controls/forms.module.css';
 
 /** Makes the class read-only, or deletes it after reminding the teacher to save its marks. */
 export function EndClass({ locale, board, openTab }: TabProps): JSX.Element {
   const w = classWords[locale];
   const [isAsking, setAsking] = useState(false);
   return (
-    <div class="row wrapping">
+    <div class={`row ${formsCss.wrapping}`}>
       {!board.isReadOnly.value && (
         <DeleteButton
           w={w}
@@ -26,7 +27,7 @@ export function EndClass({ locale, board, openTab }: TabProps): JSX.Element {
       {isAsking && (
         <Dialog locale={locale} title={w.deleteClass} onClose={() => setAsking(false)}>
           <p>{w.deleteClassSure}</p>
-          <div class="row wrapping">
+          <div class={`row ${formsCss.wrapping}`}>
             <button type="button" class="btn" onClick={() => openTab('marks')}>
               {w.toMarks}
             </button>

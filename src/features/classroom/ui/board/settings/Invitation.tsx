@@ -3,6 +3,8 @@ import { useServerInfo } from '../../state/server-info.ts';
 import { siteRoot } from '../../../../../ui/layout/site-root.ts';
 import type { ClassWords } from '../../../words/index.ts';
 import { QrCode } from '../../../../../ui/controls/QrCode.tsx';
+import * as css from '../../class.module.css';
+import * as projectorCss from '../../../../plans/ui/slides/projector.module.css';
 
 const isOnlyHere = ({ hostname }: URL): boolean => /^(localhost|127\.|\[::1\]$)/.test(hostname);
 
@@ -19,14 +21,14 @@ export function useInvitation(code: string): { root: URL; link: string; address:
 export function Invitation({ w, code, empty }: { w: ClassWords; code: string; empty: boolean }): JSX.Element {
   const { link, isOnlyHere: isLocal } = useInvitation(code);
   return (
-    <div class="invite">
+    <div class={css.invite}>
       <p>
         {empty ? w.nobody : w.joinAt}{' '}
         <a class="mono" href={link}>
           {link}
         </a>
       </p>
-      {isLocal && <p class="warn">{w.onlyHere}</p>}
+      {isLocal && <p class={projectorCss.warn}>{w.onlyHere}</p>}
       <QrCode text={link} label={w.qr} />
     </div>
   );

@@ -5,6 +5,8 @@ import type { BoardState } from '../../state/board.ts';
 import { fill } from '../../../../../ui/words/index.ts';
 import type { ClassWords } from '../../../words/index.ts';
 import { DeleteButton } from './DeleteButton.tsx';
+import * as css from '../../class.module.css';
+import * as formsCss from '../../../../../ui/controls/forms.module.css';
 
 interface Props {
   readonly w: ClassWords;
@@ -33,7 +35,7 @@ export function RemovedLearners({ w, board, latest }: Props): JSX.Element {
     if (isDone) status.current?.focus();
   };
   return (
-    <div class="removed">
+    <div class={css.removed}>
       <p role="status" tabIndex={-1} ref={status}>
         {said}
       </p>
@@ -42,7 +44,7 @@ export function RemovedLearners({ w, board, latest }: Props): JSX.Element {
           <summary>{fill(w.removedCount, { n: removed.length })}</summary>
           <ul>
             {removed.map(({ id, name }) => (
-              <li key={id} class="row wrapping">
+              <li key={id} class={`row ${formsCss.wrapping}`}>
                 <b>{name}</b>
                 <button
                   type="button"
