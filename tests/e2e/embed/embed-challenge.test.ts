@@ -89,7 +89,7 @@ test(
 
 test("no challenge's poster prints its solution", { tag: '@full' }, () => {
   for (const id of globSync('*', { cwd: 'content/challenges' }))
-    expect(readFileSync(`dist/embed/v1/en/${id}/index.html`, 'utf8'), id).toContain('<pre class="paper"></pre>');
+    expect(readFileSync(`dist/embed/v1/en/${id}/index.html`, 'utf8'), id).toContain('<pre class="frame_paper"></pre>');
 });
 
 test("a challenge's page shares code that works, and a package", { tag: '@full' }, async ({ page, host, baseURL }) => {

@@ -283,7 +283,7 @@ test('a running test can be stopped from anywhere, and a change only grays its r
   await page.keyboard.press('Escape');
   await terminal.enter();
   await terminal.run('docker service scale -d shop_web=1');
-  await expect(panel).toContainClass('stale');
+  await expect(panel).toContainClass('project_stale');
   await expect(panel.locator('[data-state]:not([data-state=open])').getByRole('button').first()).toBeVisible();
   await expect(panel.getByRole('button', stop)).toBeVisible();
   await dockOf(page).getByRole('button', stop).click();

@@ -79,7 +79,7 @@ export async function smallRelease(name: string): Promise<string> {
     const file = join(folder, 'en', page, 'index.html');
     const named = readFileSync(file, 'utf8')
       .replace('<body', `<body data-release="${name}"`)
-      .replace(/<div class="menu"[^>]*>/, `$&<p>Menu of the ${name} release</p>`);
+      .replace(/<div class="menu_menu"[^>]*>/, `$&<p>Menu of the ${name} release</p>`);
     writeFileSync(file, named);
   }
   writeFileSync(join(folder, `_astro/${name}.js`), `export default '${name}';`);

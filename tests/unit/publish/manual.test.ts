@@ -16,7 +16,7 @@ test('a page takes its title from the first heading, and its description from th
 
 test("headings get GitHub's anchors, and each begins a topic", async () => {
   const html = await render('## `lab.yaml` & co\n\n### 4. Steps\n\n## Title');
-  const ids = [...html.matchAll(/<section class="topic"><h\d id="(.*?)"/g)].map(([, id]) => id);
+  const ids = [...html.matchAll(/<section class="manual_topic" data-topic><h\d id="(.*?)"/g)].map(([, id]) => id);
   expect(ids).toEqual(['labyaml--co', '4-steps', 'title-1']);
 });
 

@@ -13,7 +13,7 @@ it.each([
   ['content/one/files/.env', ['site']],
   ['docs/design.md', ['site']],
   ['content/pages/glossary/en.mdx', ['toolkit', 'site']],
-  ['src/ui/lab/map/map.css', ['toolkit', 'site']],
+  ['src/ui/lab/map/map.module.css', ['toolkit', 'site']],
   ['package.json', ['toolkit', 'site']],
   ['content/one/lab.ts', stages],
   ['src/emulator/sim/clock.ts', stages],

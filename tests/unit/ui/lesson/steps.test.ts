@@ -46,7 +46,7 @@ function openAt(hash: string, isPlaced = false): void {
   vi.stubGlobal('queueMicrotask', () => undefined);
   vi.stubGlobal('document', {
     querySelectorAll: () => sections,
-    querySelector: (selector: string) => (selector === '.step[data-now]' ? sections[1] : null),
+    querySelector: (selector: string) => (selector === '.lesson-text_step[data-now]' ? sections[1] : null),
     getElementById: () => ({ hasAttribute: () => isPlaced }),
   });
 }

@@ -63,8 +63,8 @@ test('an excerpt is the line that has most of the query, with its words marked',
 });
 
 test('the entries of a lesson are its steps, with a space between separate texts', () => {
-  const step = `<section class="step" id="one"><div class="eyebrow">1</div><h2>Title</h2><p>Two
-    lines</p><div class="opts"><label>Yes</label><label>No</label></div><pre>NAME  ID
+  const step = `<section class="lesson-text_step" id="one"><div class="prose_eyebrow">1</div><h2>Title</h2><p>Two
+    lines</p><div class="goal_opts"><label>Yes</label><label>No</label></div><pre>NAME  ID
 <mark>web</mark></pre><button>Run</button></section>`;
   const page = `<main data-place="Lesson 7"><h1>7 · Lesson</h1><p>Introduction</p>${step}</main>`;
   expect(entriesOf('en/nodes/index.html', page)).toEqual([
@@ -84,8 +84,8 @@ test('a page with keywords is found by them, and is no aside', () => {
 
 test("a lesson's title, description, introduction and recap lead to the lesson", () => {
   const page = `<head><meta name="description" content="Drain &amp; reboot"></head><main data-place="Lesson 7"><h1>7 · Nodes</h1>
-    <div class="introduction"><p>Why</p></div><section class="step" id="one"><h2>One</h2></section>
-    <div class="recap"><h2>Recap</h2><p>So</p></div></main>`;
+    <div class="lesson-text_introduction"><p>Why</p></div><section class="lesson-text_step" id="one"><h2>One</h2></section>
+    <div class="lesson-text_recap"><h2>Recap</h2><p>So</p></div></main>`;
   expect(entriesOf('en/nodes/index.html', page).at(-1)).toEqual({
     url: 'en/nodes/',
     of: '',
