@@ -40,7 +40,8 @@ async function screenshot(page: Page, { part }: View): Promise<Buffer> {
     if (view && Object.keys(view.terminals).length > 0) lab.advanceTo(Math.ceil(view.clock.now / 1e6) * 1e6);
     await document.fonts.ready;
   });
-  const style = '.xterm-cursor { visibility: hidden }';
+  // The cursor blinks, and a poster's download size changes with the code.
+  const style = '.xterm-cursor, #cost { visibility: hidden }';
   return (part ? page.locator(part) : page).screenshot({ animations: 'disabled', style });
 }
 
