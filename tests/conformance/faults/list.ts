@@ -169,8 +169,8 @@ export const faults: readonly Fault[] = [
   fault(
     'networks get the lowest free subnet',
     'swarm/allocator/subnet.ts',
-    'for (let base = pool.base; base',
-    'for (let base = pool.base + 4 * step; base',
+    'let { base } = pool;',
+    'let base = pool.base + 4 * step;',
     '15',
   ),
   // Tasks on their node
