@@ -33,15 +33,9 @@ export async function openView(page: Page, { path, shows, stage, act }: View): P
 }
 
 async function screenshot(page: Page, { part }: View): Promise<Buffer> {
-  await page.evaluate(async () => {
-    // A new terminal needs a moment for its prompt. The next whole second is the same however often this runs.
-    const lab = document.labPage?.lab;
-    const view = lab?.run?.view;
-    if (view && Object.keys(view.terminals).length > 0) lab.advanceTo(Math.ceil(view.clock.now / 1e6) * 1e6);
-    await document.fonts.ready;
-  });
-  // The cursor blinks, and a poster's download size changes with the code.
-  const style = '.xterm-cursor, #cost { visibility: hidden }';
+  await page.evaluate(() => document.fonts.ready);
+  // A poster's download size changes with the code.
+  const style = '#cost { visibility: hidden }';
   return (part ? page.locator(part) : page).screenshot({ animations: 'disabled', style });
 }
 

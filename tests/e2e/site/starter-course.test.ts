@@ -30,9 +30,9 @@ test('the pages of the starter course show whole sentences in both languages', {
   }
   // The laptop kit is only for our own course.
   expect(globSync(['swarmbox-kit*', '*/real/laptop'], { cwd: site })).toEqual([]);
-  expect(globSync('**/*.html', { cwd: site }).filter((file) => read(file).includes('class="box_box kit_kit-ending'))).toEqual(
-    [],
-  );
+  expect(
+    globSync('**/*.html', { cwd: site }).filter((file) => read(file).includes('class="box_box kit_kit-ending')),
+  ).toEqual([]);
   for (const file of globSync('**/*.html', { cwd: site }))
     expect.soft(textOf(read(file), 'script, style, pre, code').match(leftovers), file).toBeNull();
 });
