@@ -75,7 +75,7 @@ export function GoalDock({ locale, checks, firstGoal, language }: Props): JSX.El
       <div class={`${css.dockBar} ${status ? '' : css.withGoal} ${canTest ? css.withTest : ''}`}>
         <div class={css.dockText}>
           <b>{status?.title ?? goal}</b>
-          {isListed && <Checks rows={rows.map((row) => inBrief(row, row === failing))} t={t} />}
+          {isListed && <Checks rows={rows.map((row) => inBrief(row, row === failing, t))} t={t} />}
           <small>
             <span>{status ? status.detail : toDo && richText(toDo)}</span>
             {failing && !canTest && (!status || status.detail) && ' · '}

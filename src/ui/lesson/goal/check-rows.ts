@@ -23,9 +23,12 @@ export const nextToMeet = (rows: readonly CheckRow[]): CheckRow | undefined =>
 export const statusOf = ({ now, words, isQuestion }: CheckRow, t: Pick<Messages, 'toDo'>): string =>
   now ?? (isQuestion ? words : `${t.toDo} ${words}`);
 
-/** A check in one statement: for the one to meet next, what is wrong takes the place of its words. */
-export const inBrief = ({ now, ...row }: CheckRow, isNext: boolean): CheckRow =>
-  isNext && now !== undefined ? { ...row, words: now } : row;
+/**
+ * A check in one statement: for the one to meet next, what is wrong takes the place of its words. That says
+ * "Now", or it would read like another goal.
+ */
+export const inBrief = ({ now, ...row }: CheckRow, isNext: boolean, t: Pick<Messages, 'rightNow'>): CheckRow =>
+  isNext && now !== undefined ? { ...row, words: row.isQuestion ? now : `${t.rightNow} ${now}` } : row;
 
 /**
  * A step's checks with their results. Its questions share one row, and a state that fails several checks is told once.

@@ -21,7 +21,7 @@ export const classroom = {
   message: 'From your teacher',
   goOn: 'The class has moved on to another lesson.',
   goOnTo: 'The class is now on “{title}”.',
-  goThere: 'Go to the lesson',
+  goThere: 'Go there',
   dismiss: 'Close',
   looked: 'Your teacher is showing a cluster',
   ownAgain: 'Back to your cluster',
