@@ -4,7 +4,7 @@ import { effectOf } from '../../../shell/command-effect.ts';
 import { onOneLine } from '../../../shell/command-kind.ts';
 import { isSwarmWide, runsSame } from '../../../shell/same-command.ts';
 import { statementsIn } from '../../../shell/simple-commands.ts';
-import { unrunCommand } from '../../lesson/goal/unrun-command.ts';
+import { longestShown, unrunCommand } from '../../lesson/goal/unrun-command.ts';
 
 export interface Suggestion {
   readonly line: string;
@@ -58,7 +58,7 @@ function linesRun(shown: readonly Suggestion[], entered: readonly Entered[]): Om
 /** The shown lines that a typed one stands for. It may have more flags, unless another line has those too. */
 function linesMeant(typed: string, lines: readonly string[]): string[] {
   if (lines.some((line) => onOneLine(line) === onOneLine(typed))) return [typed];
-  return statementsIn(typed).flatMap((part) => {
+  return statementsIn(typed.slice(0, longestShown)).flatMap((part) => {
     const same = lines.filter((line) => runsSame(part, line));
     return same.find((line) => runsSame(line, part)) ?? same.slice(0, 1);
   });

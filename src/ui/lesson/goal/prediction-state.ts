@@ -4,6 +4,7 @@ import { hostAmong } from '../../../lessons/model/places.ts';
 import type { LabPage } from '../../lab/lab-page.ts';
 import type { FinishedCommand } from '../../lab/terminal/transcript.ts';
 import { dockerCommandsIn } from '../../../shell/invocations.ts';
+import { longestShown } from './unrun-command.ts';
 import * as css from './goal.module.css';
 import * as lessonTextCss from '../text/lesson-text.module.css';
 
@@ -79,4 +80,5 @@ export const ranAt = ({ host, places }: FinishedCommand, place: string): boolean
 
 /** Looser than the kind of a command: all commands of a group that change something are alike. */
 const purposeOf = (line: string): string =>
-  dockerCommandsIn(line)[0]?.name.replace(/ (?!(?:ls|ps|inspect|logs)$).*/, '') ?? 'another program';
+  dockerCommandsIn(line.slice(0, longestShown))[0]?.name.replace(/ (?!(?:ls|ps|inspect|logs)$).*/, '') ??
+  'another program';

@@ -4,6 +4,9 @@ import { statementsIn } from '../../../shell/simple-commands.ts';
 
 /* A goal can be met before the learner has run all of a step's commands, since many of them only show something. */
 
+/** Commands are compared with a step's whenever the page is drawn, so only this much is read of a long paste. */
+export const longestShown = 2000;
+
 /** The commands that the learner has entered since the lab's step began. */
 export const commandsInStep = (moments: readonly Moment[]): Moment[] =>
   moments.slice(moments.findLastIndex(({ kind }) => kind === 'step') + 1).filter(({ kind }) => kind === 'command');
@@ -24,7 +27,9 @@ export function unrunCommand(shown: readonly string[], entered: readonly string[
     const isSame = (line: string): boolean => onOneLine(line) === onOneLine(typed);
     // Repeating a command doesn't stand in for another one of its kind.
     if (shown.some(isSame)) run.add(firstUnrun(isSame));
-    else for (const part of statementsIn(typed)) run.add(firstUnrun((line) => kindOf(line) === kindOf(part)));
+    else
+      for (const part of statementsIn(typed.slice(0, longestShown)))
+        run.add(firstUnrun((line) => kindOf(line) === kindOf(part)));
   }
   const next = Math.max(-1, ...run) + 1;
   return next === shown.length || (next === 0 && entered.length > 0) ? undefined : next;
