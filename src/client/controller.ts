@@ -401,6 +401,6 @@ export class LabController {
     const stage = this.#preparing?.preparation.stage;
     if (this.#phase.peek().is === 'failed' || stage === 'waiting') this.#runs.post({ type: 'rate', rate: 0 });
     else if (stage === 'running') this.#runs.post({ type: 'rate', rate: preparationRate, stopAfterExec: true });
-    else this.#runs.post({ type: 'rate', rate: this.time.rate });
+    else this.#runs.post({ type: 'rate', rate: this.time.rate, until: this.time.skipEnd });
   }
 }

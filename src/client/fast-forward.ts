@@ -22,11 +22,12 @@ export class FastForward {
   /** The cluster has been busy for a while, so the learner can only wait. */
   readonly isWorthIt = signal(false);
   readonly #lab: LabController;
-  readonly #onEnd: (hasSettled: boolean) => void;
+  readonly #onEnd: (hasSettled: boolean, idleFor: Micros | undefined) => void;
   /** The latest skip: when it began, and whether there has been anything to wait for. */
   #skip = { began: 0, hasWaited: false };
 
-  constructor(lab: LabController, onEnd: (hasSettled: boolean) => void) {
+  /** @param onEnd `idleFor` is the length of a skip in which nothing happened */
+  constructor(lab: LabController, onEnd: (hasSettled: boolean, idleFor: Micros | undefined) => void) {
     this.#lab = lab;
     this.#onEnd = onEnd;
     lab.eachRun((run) => this.#follow(run));
@@ -35,7 +36,8 @@ export class FastForward {
   toggle(): void {
     const { time, run, isReady } = this.#lab;
     this.#skip = { began: run?.now ?? 0, hasWaited: false };
-    time.setFastForwarding(isReady && !time.isFastForwarding);
+    // The page only gets a new view once a second.
+    time.setFastForwarding(isReady && !time.isFastForwarding, this.#skip.began + limit + second);
   }
 
   #follow(run: LabRun): void {
@@ -61,7 +63,7 @@ export class FastForward {
       const isQuiet = now - changedAt >= quietTime;
       if (!time.isFastForwarding || !((isQuiet && this.#skip.hasWaited) || now - this.#skip.began >= limit)) return;
       time.setFastForwarding(false);
-      this.#onEnd(isQuiet);
+      this.#onEnd(isQuiet, this.#skip.hasWaited ? undefined : limit);
     });
   }
 }

@@ -1,4 +1,5 @@
 import { signal } from '@preact/signals-core';
+import type { Micros } from './phase.ts';
 
 const fastForwardRate = 100;
 
@@ -10,6 +11,7 @@ export class TimeControl {
   readonly #speed = signal(1);
   readonly #isPaused = signal(false);
   readonly #isFastForwarding = signal(false);
+  #skipEnd: Micros | undefined;
   #isHidden = false;
   #isAwaited = false;
   readonly #reasonsToRun = new Set<ReasonToRun>(['page']);
@@ -42,6 +44,11 @@ export class TimeControl {
   get rate(): number {
     if (this.#isFastForwarding.peek()) return fastForwardRate;
     return this.#isPaused.peek() || this.#isHidden ? 0 : this.#speed.peek();
+  }
+
+  /** The time beyond which a fast-forward mustn't go, even if the page is too busy to end it. */
+  get skipEnd(): Micros | undefined {
+    return this.#isFastForwarding.peek() ? this.#skipEnd : undefined;
   }
 
   /** Whether time may stop while the learner does nothing. All time that passes has to be replayed, for every test and reload. */
@@ -85,7 +92,8 @@ export class TimeControl {
     this.#onChange();
   }
 
-  setFastForwarding(isOn: boolean): void {
+  setFastForwarding(isOn: boolean, until?: Micros): void {
+    this.#skipEnd = until;
     this.#isFastForwarding.value = isOn;
     if (isOn) this.#isPaused.value = false;
     this.#onChange();

@@ -312,9 +312,10 @@ export type ToLab =
   /**
    * Virtual microseconds per real microsecond, 0 to pause. `stopAfterExec`: when a command of an `exec` is done, time
    * stops until the next input or rate, so that no lab time passes while the answer is on its way. Marks, files and
-   * traffic don't restart it. Above rate 1, such a command runs as fast as possible.
+   * traffic don't restart it. Above rate 1, such a command runs as fast as possible. `until`: time stops there, however
+   * late the next rate comes.
    */
-  | { type: 'rate'; rate: number; stopAfterExec?: boolean }
+  | { type: 'rate'; rate: number; stopAfterExec?: boolean; until?: Micros | undefined }
   /**
    * Whether this run's clock may rest: see `RestRule`. At first it may not. `isAwaited`: a check is waiting for time to
    * pass, which postpones a rest.

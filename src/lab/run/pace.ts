@@ -141,6 +141,7 @@ export class Pace {
   readonly #keepsUp: boolean;
   #disposed = false;
   #rate = 1;
+  #rateEnd: Micros = Infinity;
   /** The virtual and the real time of the same moment, from which the target is computed. */
   #anchor: { virtual: Micros; real: number };
   #lastInput: Micros;
@@ -201,8 +202,9 @@ export class Pace {
     return this.#goal !== undefined;
   }
 
-  /** Virtual per real time, 0 to 1000; 0 pauses. */
-  setRate(rate: number): void {
+  /** Virtual per real time, 0 to 1000; 0 pauses. Time doesn't pass `until` before the next rate. */
+  setRate(rate: number, until: Micros = Infinity): void {
+    this.#rateEnd = until;
     this.#stopped = this.#idle = false;
     this.#tie();
     this.#rate = Math.min(1000, Math.max(0, Number.isFinite(rate) ? rate : 1));
@@ -356,7 +358,8 @@ export class Pace {
 
   /** The time at which the lab pauses by itself. */
   #end(): Micros {
-    return this.#rate > fastRate[this.#keepsUp ? 'served' : 'page'] ? this.#lastInput + idleLimit : Infinity;
+    const isFast = this.#rate > fastRate[this.#keepsUp ? 'served' : 'page'];
+    return Math.min(this.#rateEnd, isFast ? this.#lastInput + idleLimit : Infinity);
   }
 
   /** Real milliseconds until the next event is due, at most a tenth of a second so that the clock on the page moves. */

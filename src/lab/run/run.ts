@@ -55,9 +55,9 @@ export class Run {
   }
 
   /** Someone who sets the rate wants time to pass, so it counts as an input. */
-  setRate(rate: number): void {
+  setRate(rate: number, until?: Micros): void {
     this.#rest.renew();
-    this.pace.setRate(rate);
+    this.pace.setRate(rate, until);
   }
 
   #add(message: FromLab): void {

@@ -123,7 +123,7 @@ export class LabSession {
       case 'rate':
         this.#stopsAfterExec = message.stopAfterExec ?? false;
         this.#updateRush();
-        this.#run?.setRate(message.rate);
+        this.#run?.setRate(message.rate, message.until);
         this.#flush();
         return;
       case 'rest':

@@ -4,8 +4,8 @@ import type { ComponentType } from 'preact';
 import { CommandQueue } from './terminal/command-queue.ts';
 import { LabController } from '../../client/controller.ts';
 import type { LabOptions } from '../../client/lab-options.ts';
+import { ClockNote } from '../../client/clock-note.ts';
 import { FastForward } from '../../client/fast-forward.ts';
-import { LastRest } from '../../client/last-rest.ts';
 import { LessonRunner, type FirstStep } from '../../client/lesson-runner.ts';
 import { whenCodeIsMissing } from '../../client/missing-code.ts';
 import { sendMissingVisitors } from '../../client/missing-visitors.ts';
@@ -84,7 +84,7 @@ export class LabPage {
   readonly commands: CommandQueue;
   readonly timeline: Timeline;
   readonly fastForward: FastForward;
-  readonly lastRest: LastRest;
+  readonly clockNote: ClockNote;
   readonly lesson: LessonRunner | undefined;
   readonly challenge: ChallengeAttempt | undefined;
   /** Only in a project. */
@@ -146,8 +146,11 @@ export class LabPage {
         this.timeline,
       );
     this.announcer = new Announcer(lab, this.lesson, t, () => Boolean(this.layout.mapCover.peek()));
-    this.fastForward = new FastForward(lab, (settled) => this.announcer.say(settled ? t().settled : t().notSettled));
-    this.lastRest = new LastRest(lab);
+    this.clockNote = new ClockNote(lab);
+    this.fastForward = new FastForward(lab, (hasSettled, idleFor) => {
+      if (idleFor === undefined) this.announcer.say(hasSettled ? t().settled : t().notSettled);
+      else this.clockNote.show('skippedIdly', idleFor / 1000);
+    });
     this.transcript = new Transcript(lab, this.terminals);
     // The map must not lag behind what the terminal says.
     this.transcript.onCommand(() => this.drawn.drawNow());

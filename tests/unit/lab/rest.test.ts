@@ -171,6 +171,14 @@ test("a clock that is paused or sped up doesn't rest, nor does it as soon as it'
   expect(await wait(3)).toMatchObject({ isResting: false });
 });
 
+test("a fast-forward stops at its limit, even if the page doesn't end it", async () => {
+  const { port, header, wait } = restingLab();
+  port.post({ type: 'rate', rate: 100, until: header.start + 30 * second });
+  expect(await wait(3)).toEqual({ seconds: 30, isResting: false });
+  port.post({ type: 'rate', rate: 1 });
+  expect((await wait(3)).seconds).toBeGreaterThan(32);
+});
+
 test('a replay plays through the pauses in its script', async () => {
   const { port, header, loop, wait } = restingLab();
   const lines = [

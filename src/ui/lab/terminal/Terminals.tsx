@@ -14,7 +14,7 @@ import { Tabs } from '../../controls/Tabs.tsx';
 import { MoreMenu } from '../../controls/MoreMenu.tsx';
 import { TerminalOptions } from './TerminalOptions.tsx';
 import { Transcript } from './Transcript.tsx';
-import { RestNotice } from './notices/RestNotice.tsx';
+import { ClockNotice } from './notices/ClockNotice.tsx';
 import { Troubles } from './notices/Troubles.tsx';
 import { useTypedAhead } from './use-typed-ahead.ts';
 import { Unanswered } from './notices/Unanswered.tsx';
@@ -108,7 +108,7 @@ export function Terminals({ t, hasShortcuts = true, note, actions, menu, childre
       <Troubles t={t} />
       <Unanswered host={active} t={t} />
       <UndoNotice t={t} />
-      <RestNotice t={t} />
+      <ClockNotice t={t} />
       <VersionNotice t={t} />
       {children}
     </section>

@@ -6,6 +6,7 @@ export const time = {
   resting: 'Clock resting',
   keepRunning: 'Keep running',
   aboutResting: 'To keep reloads and Undo quick, the clock waits until you do something. Press to keep it running.',
+  skippedIdly: 'Skipped {length}, and nothing changed in the cluster.',
   rested: 'The clock rested for {length}. No time passed in the lab meanwhile.',
   step: 'Step one event',
   speed: 'Speed',

@@ -8,6 +8,7 @@ export const time: typeof en.time = {
   resting: '시계 쉬는 중',
   keepRunning: '계속 돌리기',
   aboutResting: '새로고침과 되돌리기가 느려지지 않도록 다음 입력까지 시계가 쉬고 있어요. 누르면 시간이 계속 흘러요.',
+  skippedIdly: '{length|을/를} 건너뛰었지만 클러스터에 달라진 것은 없어요.',
   rested: '시계가 {length} 동안 쉬었어요. 그동안 실습 안에서는 시간이 흐르지 않았어요.',
   step: '이벤트 하나 진행',
   speed: '배속',

@@ -16,19 +16,19 @@ function inWords(milliseconds: number, locale: Locale): string {
   return new Intl.NumberFormat(locale, { style: 'unit', unit, unitDisplay: 'long' }).format(Math.round(seconds / size));
 }
 
-/** Says, below the terminal, how long the clock rested before it woke. */
-export function RestNotice({ t }: { t: Messages }): JSX.Element | null {
-  const { lastRest, locale } = useLab();
-  const length = lastRest.length.value;
-  if (length === undefined) return null;
+/** Says, below the terminal, how long the clock has rested, or that a fast-forward found nothing to wait for. */
+export function ClockNotice({ t }: { t: Messages }): JSX.Element | null {
+  const { clockNote, locale } = useLab();
+  const note = clockNote.current.value;
+  if (!note) return null;
   const close = (): void => {
-    lastRest.dismiss();
+    clockNote.dismiss();
     typeOn();
   };
   return (
     <div class={css.notice} role="status">
-      <Icon name="asleep" />
-      <p class="grow">{fill(t.rested, { length: inWords(length, locale) })}</p>
+      <Icon name={note.kind === 'rested' ? 'asleep' : 'skip'} />
+      <p class="grow">{fill(t[note.kind], { length: inWords(note.length, locale) })}</p>
       <button type="button" class="btn s quiet" onClick={close}>
         {t.close}
       </button>
