@@ -2,6 +2,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, type LaunchOptions, type Page, type PlaywrightTestOptions } from '@playwright/test';
 import sharp from 'sharp';
 import { now } from '../classroom/staged-class.ts';
+import { labTime } from '../fixtures.ts';
 import type { View } from './views.ts';
 
 /** Makes a browser draw text in the same way on every machine. */
@@ -28,6 +29,8 @@ export async function openView(page: Page, { path, shows, stage, act }: View): P
   await page.goto(path);
   await act?.(page);
   await expect(page.locator(shows).first()).toBeAttached();
+  // Until a step has been prepared, the page draws a recording of it, which may be of another moment.
+  await expect.poll(() => page.evaluate(() => document.labPage?.lab.phase.is ?? 'live'), labTime).toBe('live');
   await expect(page.locator('html')).not.toContainClass('starting');
   await page.mouse.move(0, 0);
 }
