@@ -1,6 +1,11 @@
 import { fileURLToPath } from 'node:url';
 import { expect, type LaunchOptions, type Page, type PlaywrightTestOptions } from '@playwright/test';
 import sharp from 'sharp';
+import type { SavedLab } from '../../../src/client/storage/saved-lab.ts';
+import { finish } from '../../../src/course/prove/prove.ts';
+import { localLabFor } from '../../../src/lessons/run/outputs.ts';
+import { walkthroughTo } from '../../../src/lessons/run/walkthrough.ts';
+import { readLesson } from '../../support/content.ts';
 import { now } from '../classroom/staged-class.ts';
 import { labTime } from '../fixtures.ts';
 import type { View } from './views.ts';
@@ -20,13 +25,23 @@ export const optionsFor = ({ isPhone, isDark }: View): Partial<PlaywrightTestOpt
   contextOptions: { reducedMotion: 'reduce' },
 });
 
+async function replayTo(page: Page, [id, step]: NonNullable<View['lab']>): Promise<void> {
+  const lesson = await readLesson(id);
+  const local = localLabFor(lesson);
+  await finish(local.run(walkthroughTo(lesson, step, local.view)));
+  await page.waitForFunction(() => document.labPage?.lab.isReady, undefined, labTime);
+  const saved = JSON.stringify({ ...local.lab.script(), now: local.lab.now });
+  await page.evaluate((text) => document.labPage!.lab.show(JSON.parse(text) as SavedLab), saved);
+}
+
 /** Opens a view with the date and the lab's clock stopped, and waits until it's complete. */
-export async function openView(page: Page, { path, shows, stage, act }: View): Promise<void> {
+export async function openView(page: Page, { path, lab, shows, stage, act }: View): Promise<void> {
   await page.clock.setFixedTime(now);
   // A lab's clock stands still in a hidden tab, from its first moment and in embeds too.
   await page.addInitScript(() => Object.defineProperty(document, 'hidden', { value: true }));
   await stage?.(page);
   await page.goto(path);
+  if (lab) await replayTo(page, lab);
   await act?.(page);
   await expect(page.locator(shows).first()).toBeAttached();
   // Until a step has been prepared, the page draws a recording of it, which may be of another moment.

@@ -6,6 +6,8 @@ import { learner, minute, now, stageClass } from '../classroom/staged-class.ts';
 /** A page in a state that is the same on every visit. */
 export interface View {
   readonly path: string;
+  /** The step to show. It's replayed from a script, because a page's own way there depends on real time. */
+  readonly lab?: readonly [lesson: string, step: string];
   /** An element that appears last. */
   readonly shows: string;
   /** The part to photograph, instead of the window. */
@@ -24,18 +26,18 @@ async function showLab(page: Page): Promise<void> {
 
 /** A step of a lesson for each diagram. Most leave out the text, so that rewording it doesn't change the picture. */
 const diagrams: Readonly<Record<DiagramName, Omit<View, 'shows'>>> = {
-  containers: { path: '/en/containers/#second', part: '#upper-pane' },
-  swarm: { path: '/ko/nodes/#return', part: '#upper-pane' },
-  replicas: { path: '/en/service-modes/#to-zero' },
-  history: { path: '/en/rolling-updates/#what-replaces', part: '#upper-pane' },
-  placement: { path: '/en/rebalancing/#grow-into', part: '#upper-pane', isDark: true },
-  managers: { path: '/ko/quorum/#back', isDark: true },
-  networks: { path: '/en/overlay-networks/#attachable', part: '#upper-pane' },
-  routes: { path: '/en/front-door/#tls', part: '#upper-pane' },
-  data: { path: '/ko/secrets/#inside', isPhone: true, act: showLab },
-  images: { path: '/en/delivery/#remote', part: '#upper-pane' },
-  stack: { path: '/en/stacks/#drift', part: '#upper-pane' },
-  architecture: { path: '/en/voting-app/#vote', part: '#upper-pane' },
+  containers: { path: '/en/containers/', lab: ['containers', 'second'], part: '#upper-pane' },
+  swarm: { path: '/ko/nodes/', lab: ['nodes', 'return'], part: '#upper-pane' },
+  replicas: { path: '/en/service-modes/', lab: ['service-modes', 'to-zero'] },
+  history: { path: '/en/rolling-updates/', lab: ['rolling-updates', 'what-replaces'], part: '#upper-pane' },
+  placement: { path: '/en/rebalancing/', lab: ['rebalancing', 'grow-into'], part: '#upper-pane', isDark: true },
+  managers: { path: '/ko/quorum/', lab: ['quorum', 'back'], isDark: true },
+  networks: { path: '/en/overlay-networks/', lab: ['overlay-networks', 'attachable'], part: '#upper-pane' },
+  routes: { path: '/en/front-door/', lab: ['front-door', 'tls'], part: '#upper-pane' },
+  data: { path: '/ko/secrets/', lab: ['secrets', 'inside'], isPhone: true, act: showLab },
+  images: { path: '/en/delivery/', lab: ['delivery', 'remote'], part: '#upper-pane' },
+  stack: { path: '/en/stacks/', lab: ['stacks', 'drift'], part: '#upper-pane' },
+  architecture: { path: '/en/voting-app/', lab: ['voting-app', 'vote'], part: '#upper-pane' },
 };
 
 export const views: Readonly<Record<string, View>> = {
