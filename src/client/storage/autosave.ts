@@ -19,6 +19,9 @@ export interface TabChannel {
  */
 const limits = { lines: 20_000, events: 5_000_000 };
 
+/** A tab sends a lab's name when it opens the lab, and this when it leaves without having worked in it. */
+const leftUntouched = (name: string): string => `left ${name}`;
+
 const lastWorkIn = ({ lines }: SavedLab): string => JSON.stringify(lines.findLast(isByLearner) ?? null);
 
 /**
@@ -47,6 +50,11 @@ export class Autosave {
   /** The last lab that storage is known to have. */
   #stored: SavedLab | undefined;
   #lastStamp = 0;
+  /** The last work in the lab that the page has continued, if any. */
+  #loadedWork: string | undefined;
+  /** The tabs that have opened the lab since this one, and haven't left it untouched. */
+  #laterTabs = 0;
+  #hasHandedBack = false;
   /** The number of lines at which the lab outgrew the limits. */
   #tooLargeAt = Infinity;
 
@@ -80,7 +88,12 @@ export class Autosave {
   /** Makes this the tab that saves the lab, and loads it. Resolves to undefined if there is none, or storage fails. */
   async load(): Promise<SavedLab | undefined> {
     this.#tabs?.addEventListener('message', ({ data }) => {
-      if (data === this.name) this.isOpenElsewhere.value = true;
+      if (data === this.name) {
+        this.#laterTabs++;
+        this.isOpenElsewhere.value = true;
+      } else if (data === leftUntouched(this.name) && this.#laterTabs > 0 && --this.#laterTabs === 0) {
+        if (!this.isSuperseded.peek()) this.#continueHere();
+      }
     });
     this.#tabs?.postMessage(this.name);
     try {
@@ -97,6 +110,7 @@ export class Autosave {
   /** The page continues the loaded lab, so later saves may replace it. */
   adopt(lab: SavedLab): void {
     this.#stored = lab;
+    this.#loadedWork = lastWorkIn(lab);
     this.#latest = { lab, version: { key: this.name, saved: lab.saved } };
   }
 
@@ -157,8 +171,13 @@ export class Autosave {
 
   /** Makes this the tab that saves the lab again. The other tab's work becomes an earlier lab. */
   takeOver(): void {
-    this.isSuperseded.value = this.isOpenElsewhere.value = false;
     this.#tabs?.postMessage(this.name);
+    this.#continueHere();
+  }
+
+  #continueHere(): void {
+    this.#laterTabs = 0;
+    this.isSuperseded.value = this.isOpenElsewhere.value = false;
     if (this.#latest) this.#saveVersion(this.#latest.lab);
   }
 
@@ -167,16 +186,22 @@ export class Autosave {
     return this.#flushing ?? Promise.resolve();
   }
 
-  /** Hands the outbox and the undelivered inputs to the journal. */
+  /** Hands the outbox and the undelivered inputs to the journal, and an untouched lab back to the tab that had it. */
   suspend(inputs: readonly Input[]): void {
     const { journal } = this.#store;
     journal.addInputs(this.name, inputs);
     for (const write of this.#outbox)
       journal.addWrite(write, this.#outbox.find((other) => replaces(write, other))?.lab ?? this.#stored);
+    const isUntouched = inputs.length === 0 && (this.#latest && lastWorkIn(this.#latest.lab)) === this.#loadedWork;
+    if (!isUntouched || this.isOpenElsewhere.peek() || this.#hasHandedBack) return;
+    this.#hasHandedBack = true;
+    this.#tabs?.postMessage(leftUntouched(this.name));
   }
 
   /** Takes back what `suspend` has handed to the journal, in this page or an earlier one. Returns the inputs. */
   resume(): Input[] {
+    if (this.#hasHandedBack) this.#tabs?.postMessage(this.name);
+    this.#hasHandedBack = false;
     for (const write of this.#outbox) this.#store.journal.removeWrite(write);
     return this.#store.journal.takeInputs(this.name);
   }

@@ -31,6 +31,7 @@ interface Tab {
   readonly idle: () => Promise<unknown>;
   readonly startOver: () => Promise<unknown>;
   readonly openEarlier: () => Promise<unknown>;
+  readonly close?: () => void;
 }
 
 interface Browser {
@@ -65,6 +66,7 @@ function labs(name: string): Browser {
       work: (word) => change(withWork(lab, word)),
       idle: () => change({ ...lab, now: lab.now + 1 }),
       startOver: () => change(newLab, () => autosave.retire()),
+      close: () => autosave.suspend([]),
       openEarlier: async () => {
         const [earlier] = autosave.earlier.value;
         if (earlier) await change(earlier.lab, () => autosave.switchTo(earlier));
@@ -207,4 +209,20 @@ test('opening a lab and letting its clock run doesn’t make it newer than work 
   expect((await store!.load('lesson'))!.saved).toBeLessThan(elsewhere);
   await again.work('second');
   expect((await store!.load('lesson'))!.saved).toBeGreaterThan(elsewhere);
+});
+
+test.each([
+  ['without work gives the lab back', [], ['a', 'b', 'c']],
+  ['with work keeps it', ['x'], ['a', 'x']],
+])('a second tab that is closed %s', async (_, words, expected) => {
+  const browser = labs('lesson');
+  const first = await browser.open(1);
+  await first.work('a');
+  const second = await browser.open(2);
+  await first.work('b');
+  for (const word of words) await second.work(word);
+  second.close!();
+  await first.work('c');
+  const { lines } = (await browser.store!.load('lesson'))!;
+  expect(lines.map(({ input }) => input.type === 'terminal.input' && input.data)).toEqual(expected);
 });
