@@ -79,6 +79,7 @@ steps:
 
   remove:
     diagram: replicas
+    focus: myweb
     checks:
       - { service: myweb, exists: false }
       - { service: typo, exists: false }
