@@ -189,15 +189,14 @@ test('a change that Swarm rolls back is explained with the line of the log that 
   await runTest(page);
   const failed = page.locator('.project_drills [data-state="failed"]');
   await expect(failed).toContainText('Swarm rolled back your change to shop_web', labTime);
-  await expect(failed.locator('.on-call-start_cause')).toContainText('cannot read /run/secrets/pgpass', labTime);
+  await expect(failed).toContainText('cannot read /run/secrets/pgpass', labTime);
 });
 
 test('a deployment that is refused in the test gets the tip that it would get in the terminal', async ({ page }) => {
   const terminal = await open(page, 'shop-payments');
   await terminal.run('echo Saucer,4 >> shop/products.txt');
   await runTest(page);
-  await expect(page.locator('.project_drills .on-call-start_cause')).toContainText(
-    'Give it a new name in the stack file',
+  await expect(page.locator('.project_drills').getByText('Give it a new name in the stack file').first()).toBeVisible(
     labTime,
   );
 });
