@@ -30,7 +30,7 @@ test('a footnote has its number in its first paragraph', () => {
 
 test('a still keeps its content, and is marked so that a page with a diagram can hide it', () => {
   expect(nodesOf('<Still>\n\nA picture\n\n</Still>')[0]).toMatchObject({
-    attributes: { class: 'still' },
+    attributes: { 'data-still': '' },
     children: [{ tag: 'p', children: ['A picture'] }],
   });
 });
