@@ -49,6 +49,8 @@ test('every answer is reported, and the completed step comes with the score and 
     { type: 'progress', score: 0, answers: [{ ...answer, option: 'two', correct: false }] },
   ]);
   runner.answer(asked, 'one');
+  // The checks hear the answer once it's in the script.
+  await eventually(() => expect(all('complete')).toHaveLength(1));
   const progress = { score: 50, answers: [{ ...answer, option: 'one', correct: true }] };
   expect(all('progress').at(-1)).toEqual({ type: 'progress', ...progress });
   expect(events.at(-1)).toEqual({ type: 'complete', step: 'count', left: 1, shown: false, ...progress });
