@@ -62,16 +62,6 @@ const listings = /docker service (ls|ps)/;
 /** By lesson, guide or challenge. */
 export const differences: Readonly<Record<string, readonly Difference[]>> = {
   'self-healing': [{ steps: ['crash-loop'], matching: /docker service ps/, reason: crashLoop }],
-  stacks: [
-    {
-      steps: ['release'],
-      matching: /^\$ docker service ps shop_web$/,
-      reason: {
-        en: 'The tasks are listed in the middle of an update, which took a little longer on the busy recording machine.',
-        ko: '업데이트 도중에 조회한 태스크 목록인데, 기록용 머신이 바빠서 업데이트가 조금 더 오래 걸렸어요.',
-      },
-    },
-  ],
   'node-failure': [
     { steps: ['stop-engine'], matching: /docker service ls/, reason: justBack },
     {
