@@ -8,6 +8,7 @@ import {
 } from '../net/index.ts';
 import { COSTS } from './costs.ts';
 import { openDevice } from './files/device.ts';
+import { withLimits } from './files/user-files.ts';
 import { dockerInit, findForInit, findForRunc } from './process/container-command.ts';
 import { findProgram } from './process/execute.ts';
 import type { OpenFile } from './files/file-types.ts';
@@ -105,6 +106,10 @@ export class LinuxSpace implements SpaceOfProcess {
     proc.entries.set('sys', rootOf(this.sysctls.tree())).set('net', procNet(files.disk, plug));
     // Unlike /proc, /sys keeps showing the network namespace in which it was mounted.
     if (!base) (files.node('/sys/class') as Directory).entries.set('net', interfaceFiles(files.disk, plug));
+  }
+
+  get limitedFiles(): Space['limitedFiles'] {
+    return withLimits(this.files);
   }
 
   inNetwork(plug: Netns): Space {

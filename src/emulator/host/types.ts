@@ -251,6 +251,8 @@ export interface Space {
   readonly id: string;
   hostname: string;
   readonly files: FileSystem;
+  /** The same files, for whoever adds some on a user's behalf: these count towards the lab's limits. */
+  readonly limitedFiles: FileSystem;
   readonly sysctls: KernelParameters;
   /** The live processes, by pid in this space. */
   readonly processes: ReadonlyMap<number, Process>;

@@ -105,6 +105,14 @@ it.each([
   expect((await runCommand(lab, 'one', next)).exit).toBe(0);
 });
 
+it('limits the number of files that docker cp puts into a container', async () => {
+  const lab = createLab(header);
+  const { files } = lab.cluster.machines.get('one')!.host.root;
+  for (let i = 0; i < limits.files * 0.6; i++) files.mkdir(`/many/${i}`, { parents: true });
+  const line = 'docker create -q --name box alpine && docker cp -q /many box:/one && docker cp -q /many box:/two';
+  expect((await runCommand(lab, 'one', line)).stderr).toMatch(/limits a file system to 30000 files and folders\n$/);
+});
+
 it.each(['mkdir -p $(seq -s / 300)', 'mkdir a; for i in $(seq 300); do mkdir b; mv a b || break; mv b a; done'])(
   'limits how deeply %s nests folders',
   async (line) => {

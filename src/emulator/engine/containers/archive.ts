@@ -21,7 +21,7 @@ function withFiles<T>(daemon: Daemon, container: Container, use: (files: FileSys
   try {
     const running = container.space?.files;
     if (running && daemon.host.olderRules?.has('containers are lenient')) return use(running);
-    return withLayers(daemon, container, (files) => {
+    return withLayers(daemon, container, (files, { limitedFiles }) => {
       for (const { target } of files.mounts.slice(1)) files.unmount(target);
       const onDisk = container.mounts.filter(({ point }) => point.Type !== 'tmpfs');
       for (const entry of running?.mounts ?? [])
@@ -32,7 +32,7 @@ function withFiles<T>(daemon: Daemon, container: Container, use: (files: FileSys
         files,
         onDisk.map((mount) => mountableOf(daemon, mount)),
       );
-      return use(files);
+      return use(limitedFiles);
     });
   } finally {
     reportMounts(daemon, container, false);
