@@ -18,6 +18,7 @@ export default defineConfig({
     viewport: width && height ? { width, height } : desktop,
     // A phone's controls are larger.
     hasTouch: width !== undefined && width <= 900,
+    colorScheme: process.env['TOUR_THEME'] === 'dark' ? 'dark' : 'light',
     actionTimeout: 60_000,
     contextOptions: { reducedMotion: 'reduce' },
   },

@@ -12,7 +12,12 @@ import { outputFolder, writeSheets } from './sheets.ts';
 import { stops } from './stops.ts';
 
 const { values, positionals } = parseArgs({
-  options: { language: { type: 'string' }, size: { type: 'string' }, help: { type: 'boolean' } },
+  options: {
+    language: { type: 'string' },
+    size: { type: 'string' },
+    dark: { type: 'boolean' },
+    help: { type: 'boolean' },
+  },
   allowPositionals: true,
 });
 const { language = 'en|ko', size = '1280x720' } = values;
@@ -20,7 +25,7 @@ const [stopNames, lessonNames] = [Object.keys(stops), playable.map(({ id }) => i
 const unknown = positionals.find((name) => ![...stopNames, ...lessonNames].includes(name));
 if (values.help || unknown !== undefined || !/^(en|ko|en\|ko)$/.test(language) || !/^\d+x\d+$/.test(size)) {
   if (unknown !== undefined) console.error(`There is no stop or lesson "${unknown}".`);
-  console.error('usage: npm run tour -- [--language en|ko] [--size WIDTHxHEIGHT] [STOP|LESSON]…');
+  console.error('usage: npm run tour -- [--language en|ko] [--size WIDTHxHEIGHT] [--dark] [STOP|LESSON]…');
   console.error(`Stops: ${stopNames.join(' ')}\nLessons: ${lessonNames.join(' ')}`);
   process.exit(values.help ? 0 : 2);
 }
@@ -32,7 +37,7 @@ const names = positionals.length > 0 ? positionals : stopNames;
 const { status } = spawnSync(
   process.execPath,
   [playwright, 'test', '--config', 'tests/tour/config.ts', '--grep', ` (${names.join('|')}): (${language})$`],
-  { stdio: 'inherit', env: { ...process.env, TOUR_SIZE: size } },
+  { stdio: 'inherit', env: { ...process.env, TOUR_SIZE: size, TOUR_THEME: values.dark ? 'dark' : 'light' } },
 );
 console.log(`Contact sheets: ${(await writeSheets()).join(' ')}`);
 process.exitCode = status ?? 1;

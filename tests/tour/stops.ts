@@ -47,7 +47,23 @@ const lab =
   };
 
 export const stops: Readonly<Record<string, Stop>> = {
-  home: lab('home', ''),
+  async home(visit) {
+    await visit.open('');
+    await expect(visit.page.locator('html[data-prompt]')).toBeAttached();
+    await visit.shoot('home');
+    await visit.page.locator('.home-lab_opens-terminal').click();
+    await run(visit.page, 'docker service ls');
+    await visit.shoot('home-terminal');
+  },
+
+  async story(visit) {
+    await visit.open('guide/how-swarm-works/');
+    await visit.shoot('story');
+    const frame = visit.page.locator('iframe[src*="/release/"]');
+    await frame.scrollIntoViewIfNeeded();
+    await expect(frame.contentFrame().locator('[aria-busy=false] [data-diagram]')).toBeVisible();
+    await visit.shoot('story-figure');
+  },
 
   async lesson(visit) {
     const { page, language } = visit;

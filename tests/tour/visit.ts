@@ -41,6 +41,7 @@ export class Visit {
    */
   async shoot(scene: string, views: readonly string[] = []): Promise<void> {
     const { page } = this;
+    const size = page.viewportSize()!;
     this.#scenes++;
     await page.mouse.move(0, 0);
     await this.#take(scene, 'desktop');
@@ -55,7 +56,7 @@ export class Visit {
     }
     await devtools.send('Emulation.setTouchEmulationEnabled', { enabled: false });
     await devtools.detach();
-    await page.setViewportSize(desktop);
+    await page.setViewportSize(size);
   }
 
   nextScene(): void {
