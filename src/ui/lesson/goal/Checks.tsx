@@ -23,11 +23,11 @@ export function checksOf(page: LabPage | undefined, id: string, words: readonly 
 export function Checks({ rows, t }: { rows: readonly CheckRow[]; t: Messages }): JSX.Element {
   return (
     <ul class={css.checks}>
-      {rows.map(({ words, isMet, now }, i) => (
-        <li key={i} class={isMet ? css.ok : css.no}>
-          <Icon name={isMet ? 'check' : 'circle'} size={14} />
+      {rows.map(({ words, isMet, now, isStatus }, i) => (
+        <li key={i} class={isMet ? css.ok : isStatus ? css.status : css.no}>
+          <Icon name={isMet ? 'check' : isStatus ? 'next' : 'circle'} size={14} />
           <span>
-            <span class="vh">{isMet ? t.checkMet : t.toDo} </span>
+            {!isStatus && <span class="vh">{isMet ? t.checkMet : t.toDo} </span>}
             {richText(words)}
             {now && <small>{richText(now)}</small>}
           </span>

@@ -69,13 +69,13 @@ export function GoalDock({ locale, checks, firstGoal, language }: Props): JSX.El
   const dock = useRef<HTMLElement>(null);
   useEffect(() => keepFocus(dock.current!), []);
   return (
-    <section ref={dock} class={`${css.dock} ${way && hasGoal ? css.met : ''}`} aria-label={t.stepProgress}>
+    <section ref={dock} class={`${css.dock} ${way && hasGoal && !failing ? css.met : ''}`} aria-label={t.stepProgress}>
       {problem && <p class={css.dockNote}>{problem === 'full' ? t.storageFull : t.progressLost}</p>}
       {runner && <SkippedNotice />}
       <div class={`${css.dockBar} ${status ? '' : css.withGoal} ${canTest ? css.withTest : ''}`}>
         <div class={css.dockText}>
           <b>{status?.title ?? goal}</b>
-          {isListed && <Checks rows={rows.map((row) => inBrief(row, row === failing, t))} t={t} />}
+          {isListed && <Checks rows={rows.map((row) => inBrief(row, row === failing))} t={t} />}
           <small>
             <span>{status ? status.detail : toDo && richText(toDo)}</span>
             {failing && !canTest && (!status || status.detail) && ' · '}

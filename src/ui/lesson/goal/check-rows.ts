@@ -13,6 +13,8 @@ export interface CheckRow {
   readonly isQuestion: boolean;
   /** Whether it fails because of something that has happened, so that only going back can meet it. */
   readonly isSpoiled?: true;
+  /** Whether the words say what is wrong, so that they mustn't look like another goal. */
+  readonly isStatus?: true;
 }
 
 /** The check to tell the learner about: the first that fails, unless working on it would be in vain. */
@@ -23,12 +25,9 @@ export const nextToMeet = (rows: readonly CheckRow[]): CheckRow | undefined =>
 export const statusOf = ({ now, words, isQuestion }: CheckRow, t: Pick<Messages, 'toDo'>): string =>
   now ?? (isQuestion ? words : `${t.toDo} ${words}`);
 
-/**
- * A check in one statement: for the one to meet next, what is wrong takes the place of its words. That says
- * "Now", or it would read like another goal.
- */
-export const inBrief = ({ now, ...row }: CheckRow, isNext: boolean, t: Pick<Messages, 'rightNow'>): CheckRow =>
-  isNext && now !== undefined ? { ...row, words: row.isQuestion ? now : `${t.rightNow} ${now}` } : row;
+/** A check in one statement: for the one to meet next, what is wrong takes the place of its words. */
+export const inBrief = ({ now, ...row }: CheckRow, isNext: boolean): CheckRow =>
+  isNext && now !== undefined ? { ...row, words: now, isStatus: true } : row;
 
 /**
  * A step's checks with their results. Its questions share one row, and a state that fails several checks is told once.

@@ -37,7 +37,7 @@ function Place({ course, lesson, step }: { course: Edition; lesson: Lesson; step
         {/* A guide's sections are read in any order, or have numbers of their own. */}
         {lesson.kind === 'guide' ? (
           lesson.title[course.locale]
-        ) : lesson.project && all === 1 ? (
+        ) : all === 1 ? (
           course.labelOf(lesson)
         ) : (
           <span class="num" data-step-number>

@@ -57,7 +57,6 @@ export const lesson = {
   answer: 'answer',
   answerIt: 'Answer',
   question: 'Question {n}',
-  rightNow: 'Now:',
   toDo: 'Still to do:',
   right: 'Correct',
   wrong: 'Wrong',

@@ -54,7 +54,6 @@ export const lesson: typeof en.lesson = {
   answer: '정답',
   answerIt: '답하기',
   question: '{n}번 질문',
-  rightNow: '현재:',
   toDo: '남은 일:',
   right: '맞았어요',
   wrong: '틀렸어요',
