@@ -10,7 +10,7 @@ import { mkdirSync, mkdtempDisposableSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { convert, folderOf } from '../src/convert/index.ts';
+import { convert, folderOf } from '../src/features/rehearsal/model/convert/index.ts';
 import { lessonFinder } from '../src/features/classroom/cli/lesson-finder.ts';
 import { exportClass, importClass } from '../src/features/classroom/model/archive.ts';
 import { writeHandIn } from '../src/features/classroom/model/hand-in-file.ts';

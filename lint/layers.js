@@ -2,7 +2,7 @@ import path from 'node:path';
 
 /** Every layer above the emulator may use these. */
 const helpers = ['shell', 'validation', 'i18n', 'text', 'threads'];
-const core = ['course', 'client', 'why', 'lessons', 'lab', 'sharing', 'twin', 'convert', 'blocks', ...helpers];
+const core = ['course', 'client', 'why', 'lessons', 'lab', 'sharing', 'twin', 'blocks', ...helpers];
 
 /**
  * The layers of the source, and the layers that each may import. `packages` are the npm packages that it may use.
@@ -32,7 +32,6 @@ export const layers = {
   },
   sharing: { may: ['lab', ...helpers], packages: ['zod/mini'] },
   twin: { may: ['lab', ...helpers] },
-  convert: { may: ['lab', 'sharing', ...helpers, 'emulator/sim'], packages: ['yaml'] },
   blocks: {
     may: ['lab', ...helpers, 'emulator/sim'],
     packages: ['mdast', 'remark-frontmatter', 'remark-parse', 'unified'],

@@ -1,6 +1,6 @@
 import { accessSync, constants, readdirSync, readFileSync, statSync } from 'node:fs';
 import { resolve, sep } from 'node:path';
-import type { Folder } from '../../convert/index.ts';
+import type { Folder } from '../../features/rehearsal/model/convert/index.ts';
 
 /** A project on disk. What the user may not read, such as a database's folder, counts as neither file nor directory. */
 export function diskFolder(path: string): Folder {

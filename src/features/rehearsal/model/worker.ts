@@ -1,4 +1,4 @@
-import { compare, type Comparison } from '../../../convert/compare/index.ts';
+import { compare, type Comparison } from './convert/compare/index.ts';
 import type { EngineChoice } from '../../../lab/index.ts';
 import { webThread, workerCount } from '../../../threads/browser.ts';
 import { TwinError, type TwinFault } from '../../../twin/index.ts';

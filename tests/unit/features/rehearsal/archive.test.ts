@@ -6,7 +6,7 @@ import { strFromU8, unzipSync } from 'fflate';
 import { describe, expect, test } from 'vitest';
 import { parseDocument } from 'yaml';
 import { archiveOf } from '../../../../src/features/rehearsal/ui/state/archive.ts';
-import { converted, shop } from '../../convert/project.ts';
+import { converted, shop } from './convert/project.ts';
 
 const key = '0123456789abcdef0123456789abcdef';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Comparison } from '../../../../src/convert/compare/index.ts';
+import type { Comparison } from '../../../../src/features/rehearsal/model/convert/compare/index.ts';
 import { text } from '../../../../src/i18n/text.ts';
 import type { Report } from '../../../../src/features/rehearsal/ui/state/saved-draft.ts';
 import { RehearsalSession } from '../../../../src/features/rehearsal/ui/state/session.ts';

@@ -1,4 +1,4 @@
-import { folderOf, type Folder } from '../../../../convert/index.ts';
+import { folderOf, type Folder } from '../convert/index.ts';
 import { decodeText } from '../../../../text/text-file.ts';
 import { besideOf, type Beside } from '../supply/index.ts';
 

@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks';
 import type { JSX } from 'preact';
-import type { Change, Decision } from '../../../../convert/index.ts';
+import type { Change, Decision } from '../../model/convert/index.ts';
 import { useRehearsal } from '../context.ts';
 import { LessonLink } from '../parts.tsx';
 import * as css from '../conversion.module.css';

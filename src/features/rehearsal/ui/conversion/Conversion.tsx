@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks';
 import type { JSX } from 'preact';
-import type { Change } from '../../../../convert/index.ts';
-import { refusalWords } from '../../../../convert/words/refusals.ts';
+import type { Change } from '../../model/convert/index.ts';
+import { refusalWords } from '../../model/convert/words/refusals.ts';
 import type { Converted } from '../../model/project/convert-project.ts';
 import { pathsOf } from '../state/kinds.ts';
 import { textAt } from '../state/open-files.ts';

@@ -1,6 +1,6 @@
 import { strToU8, zipSync, type Zippable } from 'fflate';
-import type { Conversion } from '../../../../convert/index.ts';
-import { guideText } from '../../../../convert/output/advice.ts';
+import type { Conversion } from '../../model/convert/index.ts';
+import { guideText } from '../../model/convert/output/advice.ts';
 import { locked } from './locked-files.ts';
 
 /** The folder in the archive, which goes into the project's. */

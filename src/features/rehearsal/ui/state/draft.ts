@@ -1,4 +1,4 @@
-import type { Options } from '../../../../convert/index.ts';
+import type { Options } from '../../model/convert/index.ts';
 import type { Language } from '../../../../i18n/text.ts';
 import type { EngineChoice } from '../../../../lab/index.ts';
 import type { ConvertAnswer, Converted, Project } from '../../model/project/convert-project.ts';

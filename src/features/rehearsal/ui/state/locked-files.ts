@@ -4,8 +4,8 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import { concatBytes, randomBytes } from '@noble/hashes/utils.js';
 import { gzipSync, strToU8 } from 'fflate';
 import { createTar } from 'nanotar';
-import type { OutputFile } from '../../../../convert/index.ts';
-import { lockedPath } from '../../../../convert/passwords.ts';
+import type { OutputFile } from '../../model/convert/index.ts';
+import { lockedPath } from '../../model/convert/passwords.ts';
 import { shellWord } from '../../../../shell/shell-word.ts';
 
 /*

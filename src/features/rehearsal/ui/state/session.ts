@@ -1,6 +1,6 @@
 import { batch, computed, signal } from '@preact/signals';
 import type { Fix, ServiceChange, Text } from '../../model/index.ts';
-import type { Comparison } from '../../../../convert/compare/index.ts';
+import type { Comparison } from '../../model/convert/compare/index.ts';
 import type { Language } from '../../../../i18n/text.ts';
 import type { ConvertAnswer } from '../../model/project/convert-project.ts';
 import type { Answer, AnyAnswer, AnyTask, CompareTask, Task } from '../../model/worker.ts';

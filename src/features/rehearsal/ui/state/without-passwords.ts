@@ -1,4 +1,4 @@
-import { isDistinctive, isPassword } from '../../../../convert/passwords.ts';
+import { isDistinctive, isPassword } from '../../model/convert/passwords.ts';
 import { filePassage, findSecrets } from '../../../../sharing/secrets/index.ts';
 import type { Draft } from './draft.ts';
 import { examples } from './examples.ts';

@@ -1,0 +1,154 @@
+import { say, type Text } from '../../../../../i18n/text.ts';
+import { registryOf } from '../../../../../lab/rules/workloads.ts';
+import { shellWord } from '../../../../../shell/shell-word.ts';
+import { markdownBlock, markdownText } from '../../../../../text/escape.ts';
+import type { Plan } from '../plan.ts';
+import type { Change, GuidePart } from '../types.ts';
+import { guideWords as words } from '../words/guide.ts';
+import { isAdvice } from './advice.ts';
+import {
+  buildCommands,
+  chain,
+  composeCommand,
+  deployCommand,
+  firstJobCommands,
+  labelCommands,
+  load,
+  networkCommands,
+  removeCommands,
+} from './commands.ts';
+import { dataCommands } from './data-commands.ts';
+import { headline } from './list.ts';
+
+export interface Route {
+  /** Images are copied to the nodes, without a registry. */
+  readonly isCopied: boolean;
+  /** The Compose app runs on a server that isn't this manager. */
+  readonly isRemote: boolean;
+}
+
+/** The parts of DEPLOY.md. */
+export function guide(plan: Plan, changes: readonly Change[], { isCopied, isRemote }: Route): GuidePart[] {
+  const { name, work, options } = plan;
+  const { language = 'en', registry } = options;
+  const text = (template: Text): string => say(template, { stack: name })[language];
+  const step = (template: Text, commands: readonly string[]): string[] =>
+    commands.length > 0 ? [text(template), markdownBlock(commands.join('\n'), 'sh').trimEnd()] : [];
+  let sections = 0;
+  const section = (title: Text, ...parts: readonly GuidePart[][]): GuidePart[] =>
+    parts.flat().length > 0 ? [`## ${++sections}. ${text(title)}`, ...parts.flat()] : [];
+  const item = (change: Change): string => `- ${markdownText(`${headline(change, language)} ${change.why[language]}`)}`;
+  const listOf = (template: Text, entries: readonly Change[]): string[] =>
+    entries.length > 0 ? [text(template), entries.map(item).join('\n')] : [];
+
+  const isLocked = options.out === undefined && plan.hasPasswords;
+  const lacksRegistry = work.builds.size > 0 && !isCopied && registry === undefined;
+  const data = dataCommands(plan, isRemote);
+  const hasBuilds = work.builds.size > 0;
+  const builds = hasBuilds ? buildCommands(plan, isCopied) : [];
+  const host = registryOf(`${registry ?? ''}/`);
+  const login =
+    registry === undefined
+      ? 'docker login "${STACK_REGISTRY%%/*}"'
+      : `docker login${host ? ` ${shellWord(host)}` : ''}`;
+  const deploy = plan.drafts.size > 0 ? [deployCommand(plan)] : [];
+  const services = [...plan.drafts.keys()].map((each) => `${name}_${plan.serviceName(each)}`);
+  const outside = [...work.outside].join(' ');
+  const advice = changes
+    .filter(({ kind }) => isAdvice(kind))
+    .map((change) => ({ kind: change.kind, service: plan.serviceName(change.service!), line: item(change) }));
+  return [
+    `# ${text(words.title)}`,
+    ...listOf(
+      words.open,
+      changes.filter(({ decision }) => decision && decision.chosen === undefined),
+    ),
+    text(isRemote ? words.whereRemote : words.where),
+    text(words.notInGit),
+    ...(plan.folder.isRealPath ? [] : [text(words.inProject)]),
+    ...section(
+      words.prepare,
+      step(words.unlock, isLocked ? [load] : []),
+      step(words.init, [
+        `[ "$(docker info --format '{{.Swarm.LocalNodeState}}')" = active ] || docker swarm init`,
+        'docker swarm join-token manager',
+        'docker swarm join-token worker',
+      ]),
+      step(words.label, labelCommands(plan)),
+      step(
+        lacksRegistry ? words.loadWithRegistry : words.load,
+        // Unlocking has loaded them already, from a private file.
+        isLocked ? (lacksRegistry ? [load] : []) : ['chmod 600 variables.sh', load],
+      ),
+    ),
+    ...section(
+      words.build,
+      step(words.login, hasBuilds && !isCopied ? [login] : []),
+      step(words.ignore, [...work.ignores]),
+      step(isCopied ? words.copy : words.push, chain(builds)),
+    ),
+    ...section(words.secrets, step(words.createSecrets, [...work.secrets.values()])),
+    ...section(
+      words.data,
+      step(words.oldServer, isRemote ? ["printf 'user@host: '; read -r OLD_SERVER"] : []),
+      step(words.checkVolumes, data.checks),
+      step(words.versions, data.versions),
+      step(words.dump, data.dumps),
+      data.notCopied.length > 0 ? [text(words.notCopied), markdownBlock(data.notCopied.join('\n')).trimEnd()] : [],
+      step(data.hasCopies ? words.cutoverWithCopies : words.cutover, data.cutover),
+      step(words.folders, data.folders),
+    ),
+    ...section(
+      words.deploy,
+      step(words.networks, networkCommands(plan)),
+      step(words.deployStack, deploy.length > 0 ? chain([load, ...deploy]) : []),
+      step(
+        words.outside,
+        outside ? chain([load, composeCommand(plan, '-f outside.yml up -d --no-deps', outside)]) : [],
+      ),
+    ),
+    ...section(
+      words.check,
+      step(
+        words.checkTasks,
+        services.length > 0 ? [`docker stack services ${name}`, `docker stack ps --no-trunc ${name}`] : [],
+      ),
+      step(
+        words.logs,
+        services.map((each) => `docker service logs --tail 20 ${each}`),
+      ),
+    ),
+    ...section(
+      words.release,
+      hasBuilds
+        ? step(
+            words.releaseImages,
+            chain([
+              load,
+              'previous=$STACK_RELEASE',
+              'STACK_RELEASE=$(date +%Y%m%d-%H%M%S)',
+              ...builds,
+              ...firstJobCommands(plan),
+              ...deploy,
+              'echo "$previous" > previous-release.txt',
+              'echo "$STACK_RELEASE" > release.txt',
+            ]),
+          )
+        : step(words.releaseFile, deploy.length > 0 ? chain([load, ...deploy]) : []),
+      firstJobCommands(plan).length > 0 ? [text(words.failedJob)] : [],
+      [{ introduction: text(words.beforeRelease), advice }],
+      [text(words.graceful)],
+    ),
+    ...section(
+      words.rollBack,
+      hasBuilds
+        ? step(words.previousRelease, chain(['cp previous-release.txt release.txt', load, ...deploy]))
+        : step(words.previousFile, deploy.length > 0 ? chain([load, ...deploy]) : []),
+      step(words.restore, data.restores),
+      step(
+        isRemote ? words.backOnNewServer : words.back,
+        chain([load, ...removeCommands(plan), composeCommand(plan, 'up -d')]),
+      ),
+    ),
+  ];
+}

@@ -1,0 +1,104 @@
+import type { Path } from '../../../../../lab/rules/compose-project.ts';
+import { mapAt, type Draft, type Fields, type Plan } from '../plan.ts';
+import { fates, keysWith } from './fates.ts';
+
+/* What a container gets directly: its command, environment, labels, health check and limits. */
+
+const durations = /^(stop_grace_period|interval|timeout|start_period|start_interval|delay|monitor|window)$/;
+
+/** A value of the project, as the stack file has it. */
+export function copied(plan: Plan, path: Path, value: unknown): unknown {
+  const key = String(path.at(-1));
+  const isFreeForm = path.includes('labels') || path.includes('options');
+  if (typeof value === 'string')
+    return durations.test(key) && !isFreeForm ? plan.quantity(path, value) : plan.text(path, value);
+  if (typeof value === 'number')
+    return /^(replicas|retries|parallelism|max_attempts)$/.test(key) ? plan.number(path, value) : value;
+  if (Array.isArray(value)) return value.map((each, i) => copied(plan, [...path, i], each));
+  if (typeof value !== 'object' || value === null) return value;
+  const fields = Object.entries(value).filter(([name]) => isFreeForm || !name.startsWith('x-'));
+  return Object.fromEntries(fields.map(([name, each]) => [name, copied(plan, [...path, name], each)]));
+}
+
+export const words = (plan: Plan, path: Path, list: readonly string[]): string[] =>
+  list.map((word, i) => plan.text([...path, i], word, { context: list.join(' ') }));
+
+function command(plan: Plan, { spec, path, out }: Draft): void {
+  const { entrypoint, command: args = [] } = spec;
+  const written = words(plan, [...path, 'command'], args);
+  if (entrypoint?.join('') === '' && args.length > 0) {
+    out['entrypoint'] = written;
+    plan.note('empty-entrypoint', [...path, 'entrypoint']);
+    return;
+  }
+  if (entrypoint?.join('')) out['entrypoint'] = words(plan, [...path, 'entrypoint'], entrypoint);
+  if (args.length > 0) out['command'] = written;
+}
+
+function environment(plan: Plan, { name: service, spec, path, out }: Draft): void {
+  const envFiles = (spec.env_file ?? []).map((file) => file.path);
+  for (const [name, given] of Object.entries(spec.environment ?? {})) {
+    const at = [...path, 'environment', name];
+    const origin = plan.read.originOf(at);
+    // Swarm expands Go templates in a variable's value.
+    const value = given?.replaceAll('{{', '{{"{{"}}') ?? null;
+    if (value !== given) plan.gather('template', at, name);
+    const isPassedOn = origin?.text === undefined || (origin.text === name && origin.path.at(-1) !== name);
+    // An env file is seldom committed, so any of its values may be confidential.
+    const isApart = isPassedOn || envFiles.includes(origin.file);
+    mapAt(out, 'environment')[name] =
+      value === null ? null : isApart ? plan.variables.define(service, name, value) : plan.text(at, value);
+  }
+  for (const file of envFiles) plan.gather('env-file', [...path, 'env_file'], plan.shown(file));
+}
+
+function healthCheck(plan: Plan, { spec: { healthcheck }, path, out }: Draft): void {
+  if (!healthcheck) return;
+  const at = [...path, 'healthcheck'];
+  const { test, disable, ...timing } = healthcheck;
+  if (disable || test?.[0] === 'NONE') out['healthcheck'] = { disable: true };
+  else {
+    out['healthcheck'] = {
+      ...(test && { test: words(plan, [...at, 'test'], test) }),
+      ...(copied(plan, at, timing) as Fields),
+    };
+    plan.note('health-check', at);
+  }
+}
+
+function resources(plan: Plan, { spec, path, deploy }: Draft): void {
+  const set = (group: string, key: string, at: Path, value: string | number | undefined): void => {
+    if (value === undefined || Number(value) <= 0) return;
+    const written =
+      key === 'pids' ? value : key === 'cpus' ? plan.text(at, String(value)) : plan.quantity(at, String(value));
+    mapAt(deploy, 'resources', group)[key] = written;
+    if (at.length === 3) plan.gather('limits', at, String(at[2]));
+  };
+  set('limits', 'memory', [...path, 'mem_limit'], spec.mem_limit);
+  set('limits', 'cpus', [...path, 'cpus'], spec.cpus);
+  set('limits', 'pids', [...path, 'pids_limit'], spec.pids_limit);
+  set('reservations', 'memory', [...path, 'mem_reservation'], spec.mem_reservation);
+  const { limits, reservations } = spec.deploy?.resources ?? {};
+  const at = [...path, 'deploy', 'resources'];
+  for (const key of ['cpus', 'memory', 'pids'] as const) set('limits', key, [...at, 'limits', key], limits?.[key]);
+  for (const key of ['cpus', 'memory'] as const)
+    set('reservations', key, [...at, 'reservations', key], reservations?.[key]);
+  if (reservations?.pids) plan.gather('dropped', at, 'deploy.resources.reservations.pids');
+  if (reservations?.generic_resources)
+    mapAt(deploy, 'resources', 'reservations')['generic_resources'] = reservations.generic_resources;
+  if (spec.scale === undefined) return;
+  deploy['replicas'] = plan.number([...path, 'scale'], spec.scale);
+  plan.gather('limits', [...path, 'scale'], 'scale');
+}
+
+export function convertSettings(plan: Plan, draft: Draft): void {
+  const { spec, path, out, deploy } = draft;
+  const keep = (to: Fields, at: Path, from: object, keys: readonly string[]): void => {
+    for (const key of keys) to[key] = copied(plan, [...at, key], (from as Fields)[key]);
+  };
+  keep(out, path, spec, [...keysWith('kept', fates.service, spec), ...(spec.labels ? ['labels'] : [])]);
+  keep(deploy, [...path, 'deploy'], spec.deploy ?? {}, keysWith('kept', fates.deploy, spec.deploy));
+  for (const key of keysWith('dropped', fates.service, spec)) plan.gather('dropped', [...path, key], key);
+  for (const file of spec.label_file ?? []) plan.gather('label-file', [...path, 'label_file'], plan.shown(file));
+  for (const rule of [command, environment, healthCheck, resources]) rule(plan, draft);
+}

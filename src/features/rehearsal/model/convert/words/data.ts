@@ -1,0 +1,188 @@
+import { text } from '../../../../../i18n/text.ts';
+
+export const dataWords = {
+  data: {
+    what: text('앱의 데이터가 지금 서버에 있어요.', 'The app has data on the current server.'),
+    why: text(
+      '볼륨과 폴더는 태스크를 따라 옮겨 가지 않아요. 필요한 명령은 DEPLOY.md에 있어요.',
+      "Volumes and folders don't follow a task to another node. DEPLOY.md has the commands for your choice.",
+    ),
+    lesson: 'volumes#moved',
+  },
+  'image-version': {
+    what: text(
+      '{image}에는 버전이 없어서, DEPLOY.md가 지금 실행 중인 이미지로 고정해요.',
+      "{image} names no version, so DEPLOY.md pins the image that's running today.",
+    ),
+    why: text(
+      'Swarm은 태그를 새로 받아 오는데, 새 버전은 기존 데이터를 열지 못하거나 되돌릴 수 없게 바꿀 수 있어요.',
+      'Swarm would pull the tag again, and a newer version may not open the existing data, or may migrate it for good.',
+    ),
+    lesson: 'delivery#push',
+  },
+  'pinned-volume': {
+    what: text(
+      '볼륨 {name|을/를} 그대로 쓰고, 그 볼륨이 있는 노드에 고정돼요.',
+      'Keeps the volume {name}, and is pinned to the node that has it.',
+    ),
+    why: text(
+      '다른 노드에서는 같은 이름의 빈 볼륨을 받게 되거든요.',
+      'On any other node, it would get an empty volume of the same name.',
+    ),
+    lesson: 'volumes#pin',
+  },
+  'all-pinned': {
+    what: text(
+      '모든 서비스가 지금 서버에 고정돼서, 다른 노드가 대신 실행해 줄 수 없어요.',
+      'Every service is pinned to the current server, so no other node can take over.',
+    ),
+    why: text(
+      '서비스를 여러 노드에 나누려면 파일을 네트워크 볼륨이나 오브젝트 스토리지로 옮기고 제약 조건을 지우세요.',
+      'To let a service run anywhere, move its files to a network volume or to object storage, and remove its constraint.',
+    ),
+    lesson: 'volumes#moved',
+  },
+  'shared-volume': {
+    what: text(
+      '네트워크 볼륨 {name|을/를} 그대로 쓰고, 노드에 고정하지 않아요.',
+      "Keeps the network volume {name}, so it needn't be pinned.",
+    ),
+    why: text(
+      '모든 노드가 그 파일 서버에 접속할 수 있어야 해요.',
+      'Every node has to be able to reach its file server.',
+    ),
+    lesson: 'volumes#moved',
+  },
+  'unnamed-volume': {
+    what: text(
+      '{target}에 볼륨 {name|을/를} 붙이고 노드에 고정했어요.',
+      '{target} gets the volume {name}, and the service is pinned to its node.',
+    ),
+    why: text(
+      '이름 있는 볼륨이 없으면 새 태스크마다 빈 상태로 시작해요. 기존 데이터를 복사하는 명령은 DEPLOY.md에 있어요.',
+      'Without a named volume, each new task would start empty. DEPLOY.md copies the existing data into it.',
+    ),
+    lesson: 'volumes#mount',
+  },
+  'scratch-volume': {
+    what: text(
+      '새 태스크마다 이미지의 내용으로 새로 시작해요: {names}',
+      "Each new task starts with the image's files in {names}.",
+    ),
+    why: text(
+      '이름 없는 볼륨은 태스크와 함께 사라져요. 빌드가 만든 파일만 들어 있다면 그래도 괜찮아요.',
+      "An unnamed volume ends with its task. That's fine for files that the build makes.",
+    ),
+    lesson: 'volumes#mount',
+  },
+  'volumes-from': {
+    what: text('volumes_from의 마운트를 직접 적었어요.', 'The mounts of volumes_from are written out.'),
+    why: text(
+      '스택에는 이 키가 없어요. 이미지가 VOLUME으로만 선언한 폴더가 빠져 있다면 두 서비스에 직접 추가하세요.',
+      'A stack has no such key. If a folder that only the image declares with VOLUME is missing, add a volume for it to both services.',
+    ),
+    lesson: 'volumes#mount',
+  },
+  tmpfs: {
+    what: text('{names|을/를} tmpfs 마운트로 바꿨어요.', '{names} became a tmpfs mount.'),
+    why: text('스택은 이 키를 무시해요.', 'A stack ignores that key.'),
+    lesson: 'volumes#mount',
+  },
+  'host-path': {
+    what: text(
+      '{source|을/를} 그대로 마운트하고, 그 경로가 있는 노드에 고정돼요.',
+      'Still mounts {source}, and is pinned to the node that has it.',
+    ),
+    why: text(
+      '바인드 마운트는 태스크가 실행되는 노드의 경로를 써요.',
+      'A bind mount uses the path on whichever node runs the task.',
+    ),
+    lesson: 'volumes#bind',
+  },
+  'windows-path': {
+    what: text('Windows 경로 {source|을/를} 마운트하고 있어요.', 'Mounts the Windows path {source}.'),
+    why: text(
+      'Linux 노드에는 이런 경로가 없어요. 설정 파일이라면 프로젝트 안으로 옮기고 다시 변환하세요.',
+      "A Linux node has no such path. If it's a settings file, move it into the project and convert again.",
+    ),
+    lesson: 'volumes#bind',
+  },
+  'missing-path': {
+    what: text(
+      '{source|이/가} 프로젝트에 없어서, 마운트를 그대로 두고 노드에 고정했어요.',
+      "{source} isn't in the project, so it stays a mount, and the service is pinned to its node.",
+    ),
+    why: text(
+      '설정 파일이라면 넣고 다시 변환하세요. 그러면 컨피그가 돼요.',
+      "If it's a settings file, add it and convert again to make it a config.",
+    ),
+    lesson: 'volumes#bind',
+  },
+  'node-file': {
+    what: text('태스크가 실행되는 노드의 것을 마운트해요: {names}', 'Mounts {names} from whichever node runs it.'),
+    why: text('모든 노드에 같은 경로가 있어야 해요.', 'Every node needs to have that path.'),
+    lesson: 'volumes#bind',
+  },
+  'docker-socket': {
+    what: text(
+      '실행되는 노드의 Docker 소켓을 써요. 글로벌 서비스가 아니면 매니저에서 실행돼요.',
+      "Uses its node's Docker socket, on a manager unless it's a global service.",
+    ),
+    why: text(
+      '서비스 목록은 매니저만 알려 주고, 컨테이너는 그 노드의 것만 보여요. 매니저의 소켓으로는 스웜 전체를 제어할 수 있어요.',
+      "Only a manager can list services, and any node shows only its own containers. A manager's socket controls the whole swarm.",
+    ),
+    lesson: 'placement#role',
+  },
+  selinux: {
+    what: text('SELinux 라벨 옵션을 뺐어요: {names}', 'The SELinux option is removed from {names}.'),
+    why: text(
+      'Swarm은 라벨을 바꿔 주지 않아요. Compose가 붙인 라벨이 :Z였다면 chcon으로 공유 라벨을 붙이세요.',
+      "Swarm doesn't relabel files. If Compose gave them a private label with :Z, give them a shared one with chcon.",
+    ),
+    lesson: 'volumes#bind',
+  },
+  'source-code': {
+    what: text('{source}의 소스 코드를 {target}에 마운트하고 있어요.', 'Mounts source code from {source} at {target}.'),
+    why: text(
+      '다른 노드에는 이 폴더가 없고, 이미지에 같은 코드가 들어 있는지는 파일만 봐서는 알 수 없어요.',
+      "Other nodes don't have that folder, and only you know whether the image has the same code.",
+    ),
+    lesson: 'delivery#push',
+  },
+  'mounted-files': {
+    what: text('{source|을/를} {target}에 마운트하고 있어요.', 'Mounts {source} at {target}.'),
+    why: text(
+      '다른 노드에는 이 파일이 없어요. 읽기만 하는 파일은 Swarm이 전달할 수 있지만, 앱이 고쳐 쓰는 파일은 노드에 남겨야 해요.',
+      "Other nodes don't have it. Swarm can deliver files that the app only reads, but those that it writes to have to stay on their node.",
+    ),
+    lesson: 'configs#use',
+  },
+  config: {
+    what: text('configs/에 복사해서 컨피그로 만들었어요: {names}', 'Copied to configs/ as a config: {names}.'),
+    why: text(
+      '컨피그는 고칠 수 없어서 이름에 내용의 해시를 넣었어요. 복사본을 고치고 다시 배포하면 돼요.',
+      "A config can't be changed, so its name has a hash of its content. Edit the copy and deploy again.",
+    ),
+    lesson: 'stack-data#new-config',
+  },
+  secret: {
+    what: text('secrets/에 복사해서 시크릿으로 만들었어요: {names}', 'Copied to secrets/ as a secret: {names}.'),
+    why: text(
+      '키나 비밀번호가 든 파일이에요. Swarm은 시크릿을 암호화해서 보관하고, 필요한 태스크에만 전달해요.',
+      'It holds a key or a password. Swarm stores a secret encrypted, and only gives it to the tasks that use it.',
+    ),
+    lesson: 'secrets#use',
+  },
+  'missing-secret': {
+    what: text(
+      '시크릿 {name}의 내용({source})을 찾지 못했어요.',
+      "The content of the secret {name} wasn't found in {source}.",
+    ),
+    why: text(
+      'DEPLOY.md의 명령이 서버에서 그것을 읽어 시크릿을 만들어요.',
+      'DEPLOY.md creates the secret from there, on your server.',
+    ),
+    lesson: 'secrets#make',
+  },
+};

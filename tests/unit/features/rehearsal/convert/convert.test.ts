@@ -1,0 +1,249 @@
+import { describe, expect, it } from 'vitest';
+import { convert, folderOf } from '../../../../../src/features/rehearsal/model/convert/index.ts';
+import { changeWords } from '../../../../../src/features/rehearsal/model/convert/words/changes.ts';
+import published from '../../../repository/published-steps.json' with { type: 'json' };
+import { converted, shop } from './project.ts';
+
+const pinned = { placement: { constraints: ['node.labels.shop.data == true'] } };
+
+describe('a converted project', () => {
+  const { stack, file, files, open, changes, published: shown, variables } = converted(shop);
+  const { web, migrate, db, proxy } = stack.services;
+
+  it('is ready, with its override and without its inactive profile', () => {
+    expect(open).toEqual([]);
+    expect(Object.keys(stack.services).sort()).toEqual(['db', 'migrate', 'proxy', 'web']);
+    expect(proxy?.['ports']).toEqual(['80:80']);
+    expect(changes.find(({ kind }) => kind === 'other-files')?.what.en).toMatch(/: compose.prod.yaml.$/);
+  });
+
+  it('keeps comments and variables, with the values that Compose gave them', () => {
+    expect(file('stack.yml')).toMatch(/# The shop[^]*# one for each core/);
+    expect(web?.['command']).toEqual(['serve', '--workers', '${WORKERS:-2}']);
+    expect(variables).toMatchObject({ WORKERS: '4', GREETING: 'Hello, world' });
+  });
+
+  it('has passwords and keys only in private files, which Git ignores', () => {
+    expect(shown).not.toMatch(/tr0ub4dor|the key of/);
+    expect(files.filter(({ isPrivate }) => isPrivate).map(({ path }) => path)).toEqual([
+      'variables.sh',
+      'secrets/proxy-site-key',
+    ]);
+    expect(file('.gitignore')).toMatch(/^\/variables.sh\n\/secrets\/\n/);
+  });
+
+  it('leaves a loopback port unpublished, even behind a variable, and says where it was', () => {
+    expect(db?.['ports']).toBeUndefined();
+    expect(changes.find(({ kind }) => kind === 'loopback-port')).toMatchObject({
+      service: 'db',
+      place: { file: 'compose.yaml', line: 26 },
+    });
+  });
+
+  it('keeps the data in its volume and on its node, with one writer at a time', () => {
+    expect(stack.volumes).toEqual({ data: { name: 'shop_data' } });
+    expect(db?.deploy).toMatchObject({ ...pinned, update_config: { order: 'stop-first' } });
+    expect(web?.deploy).toMatchObject({ update_config: { order: 'start-first' } });
+  });
+
+  it('runs a migration once', () => {
+    expect(migrate?.deploy).toMatchObject({ mode: 'replicated-job', restart_policy: { condition: 'on-failure' } });
+  });
+
+  it("has the app's commands in order", () => {
+    const commands = [
+      'docker swarm init',
+      'docker node update --label-add shop.data=true',
+      '>> "${STACK_PROJECT}/.dockerignore"',
+      '--target app \\\n  --build-arg MODE=live',
+      'docker push',
+      'docker secret create shop_proxy-site-key_v1',
+      'export STACK_IMAGE_DB=',
+      'pg_dumpall',
+      'docker compose -p shop down',
+      'docker stack deploy',
+      'docker stack ps',
+      'docker push',
+      '--image "${STACK_REGISTRY}/shop:${STACK_RELEASE}" shop_migrate',
+      'docker stack deploy',
+      '> release.txt',
+      'cp previous-release.txt release.txt',
+    ];
+    let rest = file('DEPLOY.md');
+    for (const command of commands) {
+      expect(rest).toContain(command);
+      rest = rest.slice(rest.indexOf(command) + command.length);
+    }
+  });
+
+  it('is the same for files that were saved on Windows', () => {
+    const saved = (text: string) => new TextEncoder().encode(`\uFEFF${text.replaceAll('\n', '\r\n')}`);
+    const other = converted({ ...shop, 'compose.yaml': saved(shop['compose.yaml']), '.env': saved(shop['.env']) });
+    expect([other.file('stack.yml'), other.variables]).toEqual([file('stack.yml'), variables]);
+  });
+});
+
+it("only excludes the result from a build's context if it's inside", () => {
+  const { directory } = folderOf('shop', {});
+  expect(converted(shop, { out: `${directory}/deploy/swarm` }).file('DEPLOY.md')).toContain('grep -qsxF deploy/swarm');
+  expect(converted(shop, { out: '/srv/swarm' }).file('DEPLOY.md')).not.toContain('.dockerignore');
+});
+
+it.each([
+  ['files:/app/mediafiles', 'start-first'],
+  ['./uploads:/app/public/uploads', 'start-first'],
+  ['files:/var/lib/mediawiki', 'stop-first'],
+  ['files:/app/uploads, ./data:/data', 'stop-first'],
+])('lets two tasks share uploads, but no other data: %s', (volumes, order) => {
+  const { stack, kinds } = converted(
+    `services: { app: { build: ., ports: ["80:80"], volumes: [${volumes}] } }\nvolumes: { files: }`,
+  );
+  expect(stack.services['app']?.deploy).toMatchObject({ ...pinned, update_config: { order } });
+  expect([kinds.includes('all-pinned'), converted(shop).kinds.includes('all-pinned')]).toEqual([true, false]);
+});
+
+it.each([
+  ['v3.6', '', { 'traefik.swarm.lbswarm': 'true' }],
+  ['v3.1', '', { 'traefik.docker.lbswarm': 'true' }],
+  ['v2.11', '', { 'traefik.docker.lbswarm': 'true' }],
+  ['v3.6', ', traefik.http.services.a.loadbalancer.sticky.cookie=true', {}],
+])('has Traefik %s send requests to the VIP, unless sessions are sticky: %j', (version, sticky, expected) => {
+  const { stack } = converted(`services:
+  proxy: { image: "traefik:${version}", command: [--providers.docker] }
+  app: { build: ., expose: [80], labels: [traefik.enable=true${sticky}] }`);
+  const labels = Object.entries(stack.services['app']!.deploy['labels'] as object);
+  expect(Object.fromEntries(labels.filter(([key]) => key.endsWith('lbswarm')))).toEqual(expected);
+});
+
+it("doesn't upgrade an app with data during the move", () => {
+  const images = (more: string): unknown[] =>
+    Object.values(converted(`services: { app: { image: "wger/server:latest" }${more} }`).stack.services).map(
+      ({ image }) => image,
+    );
+  expect(images(', db: { image: "postgres:16" }')).toEqual(['${STACK_IMAGE_APP:-wger/server:latest}', 'postgres:16']);
+  expect(images('')).toEqual(['wger/server:latest']);
+});
+
+it('keeps comments with their labels, and drops those of a list that was replaced', () => {
+  const { file } = converted({
+    'compose.yaml': `services:
+  app:
+    image: a:1
+    command:
+      # Debugging
+      - --debug
+    labels:
+      # Public
+      - traefik.enable=true`,
+    'compose.override.yaml': 'services: { app: { command: [--quiet] } }',
+  });
+  expect(file('stack.yml')).toMatch(/# Public\n +traefik.enable/);
+  expect(file('stack.yml')).not.toContain('Debugging');
+});
+
+it('takes a registry with a slash at its end', () => {
+  expect(converted(shop, { registry: 'ghcr.io/team/' }).variables['STACK_REGISTRY']).toBe('ghcr.io/team');
+});
+
+it('gives a database without a volume one, and copies its data there', () => {
+  const { stack, file } = converted('services: { db: { image: "mysql:8" } }');
+  expect(stack.services['db']).toMatchObject({ image: 'mysql:8', volumes: ['db-var-lib-mysql:/var/lib/mysql'] });
+  expect(file('DEPLOY.md')).toMatch(/compose -p shop stop &&\n\(set -o pipefail &&\ndocker cp .*:\/var\/lib\/mysql/);
+});
+
+it.each([
+  ['a known image', 'image: wordpress', '', ['app-var-www-html:/var/www/html']],
+  [
+    'a built database',
+    'build: .',
+    'ARG V=16\nFROM postgres:$V AS a\nFROM a',
+    ['app-var-lib-postgresql-data:/var/lib/postgresql/data'],
+  ],
+  ["a Dockerfile's volume", 'build: .', 'FROM node\nVOLUME ["/tmp", "/uploads"]', ['app-uploads:/uploads']],
+  ["a database's client", 'image: postgres, command: psql', '', undefined],
+  ['an unused stage', 'build: .', 'FROM mysql AS test\nFROM node', undefined],
+])('knows the data folders of %s', (_, service, Dockerfile, volumes) => {
+  const { stack } = converted({ 'compose.yaml': `services: { app: { ${service} } }`, Dockerfile });
+  expect(stack.services['app']?.['volumes']).toEqual(volumes);
+});
+
+describe('a decision of the owner', () => {
+  it.each([
+    ['mounted source code', 'build: ., volumes: [".:/app"]', 'app.mount./app', ['image', 'node', 'copy']],
+    ['a device', 'image: a, devices: [/dev/ttyUSB0]', 'app.unsupported', ['without', 'outside']],
+    [
+      'a port on one address',
+      'image: a, ports: ["10.0.0.5:80:80"]',
+      'app.port.10.0.0.5:80',
+      ['unpublished', 'published'],
+    ],
+    ['a Windows path', String.raw`image: a, volumes: ['C:\data:/data']`, 'app.mount./data', ['volume', 'unmounted']],
+  ])('is open for %s, and Docker refuses the file until it is made', (_, service, id, choices) => {
+    const project = `services: { app: { ${service} } }`;
+    const { open, stack } = converted(project);
+    expect(open.map((each) => [each.id, each.choices.map((choice) => choice.id)])).toEqual([[id, choices]]);
+    expect(stack).toHaveProperty('open-decisions');
+    for (const choice of choices)
+      expect(converted(project, { choices: { [id]: choice } }).stack).not.toHaveProperty('open-decisions');
+  });
+
+  it('refuses a choice that it does not offer', () => {
+    expect(() => converted(shop, { choices: { data: 'drop' } })).toThrow('Choose one of: stay, move');
+  });
+});
+
+it('names a missing file, and never takes a project from a folder above', () => {
+  expect(convert(folderOf('shop', { 'compose.yaml': shop['compose.yaml'] }))).toMatchObject({ missingFile: '.env' });
+  expect(convert(folderOf('shop', { '../compose.yaml': 'services: { a: { image: a } }' })).ok).toBe(false);
+});
+
+it('links every change to a step that exists', () => {
+  const steps = Object.entries(published).flatMap(([id, names]) =>
+    names
+      .at(-1)!
+      .split(' ')
+      .map((step) => `${id}#${step}`),
+  );
+  expect(Object.values(changeWords).flatMap(({ lesson }) => (steps.includes(lesson) ? [] : lesson))).toEqual([]);
+});
+
+it.each([
+  ['# requirepass foobared\n# requirepass is not compatible with aclfile\nport 6379', 'configs'],
+  [';password = changeme\n// url: postgres://user:your_password@host/db\nport = 80', 'configs'],
+  ['# requirepass foobared\nrequirepass foobared', 'secrets'],
+  ['# requirepass sunshine\nport 6379', 'secrets'],
+  ['# password: Zx9-horse-42 until March\nport: 80', 'secrets'],
+  ['# password = changeme, was tr0ub4dor-3', 'secrets'],
+])('tells a commented-out example from a password: %j', (settings, kind) => {
+  const { files } = converted({
+    'compose.yaml':
+      'services: { a: { image: "a:1", environment: [TOKEN=tr0ub4dor-3], volumes: ["./a.conf:/etc/a.conf"] } }',
+    'a.conf': settings,
+  });
+  expect(files.map(({ path }) => path)).toContain(`${kind}/a-conf`);
+});
+
+it("doesn't put unnamed data into a volume that happens to have its name", () => {
+  const { stack } = converted(`services:
+  cache: { image: "redis:7" }
+  app: { image: "app:1", volumes: ["cache-data:/cache"] }
+volumes: { cache-data: }`);
+  expect(stack.services['cache']?.['volumes']).toEqual(['cache-data-2:/data']);
+});
+
+it.each([
+  ['/app/dist', '/app/dist'],
+  ['/app/districts', 'app-app-districts:/app/districts'],
+])("only lets a build's output start afresh with each task: %s", (target, mount) => {
+  const project = `services: { app: { build: ., volumes: [".:/app", ${target}] } }`;
+  expect(converted(project, { choices: { 'app.mount./app': 'image' } }).stack.services['app']?.['volumes']).toEqual([
+    mount,
+  ]);
+});
+
+it('keeps the result out of the build of a service that stays with Compose', () => {
+  const project = 'services: { app: { image: "a:1" }, gpu: { build: ., privileged: true } }';
+  expect(converted(project, { choices: { 'gpu.unsupported': 'outside' } }).file('DEPLOY.md')).toContain(
+    '.dockerignore',
+  );
+});
