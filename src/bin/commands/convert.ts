@@ -3,17 +3,18 @@ import { choiceOf, fail, readOptions } from '../../cli/options.ts';
 import { ProgressLine } from '../../cli/progress-line.ts';
 import { uninterrupted } from '../../cli/uninterrupted.ts';
 import { compare } from '../../features/rehearsal/model/convert/compare/index.ts';
-import { convert, type Options } from '../../features/rehearsal/model/convert/index.ts';
+import { convert, isOpen, type Change, type Options } from '../../features/rehearsal/model/convert/index.ts';
 import { listLines } from '../../features/rehearsal/model/convert/output/list.ts';
+import { withoutLoaded } from '../../features/rehearsal/model/convert/output/variables-file.ts';
 import { listWords as words } from '../../features/rehearsal/model/convert/words/list.ts';
-import { languages, say } from '../../i18n/text.ts';
+import { languages, say, type Text } from '../../i18n/text.ts';
 import { shellWord } from '../../shell/shell-word.ts';
 import { terminalText } from '../../text/escape.ts';
 import { diskFolder } from '../shared/disk-folder.ts';
 import { fileAtRisk, writeResult } from '../shared/result-folder.ts';
 
 const usage = `usage: swarmbox convert [OPTIONS] FOLDER --out FOLDER
-  Converts a Compose project to a stack, and lists every change. See docs/guides/converting.md.
+  Converts a Compose project to a stack, and lists what needs your attention. See docs/guides/converting.md.
   --out FOLDER         a new folder for stack.yml, DEPLOY.md and their files, or an unchanged earlier result
   -f, --file FILE      a Compose file in the project, instead of those that Compose would find
   --env-file FILE      a file in the project with variables, instead of .env
@@ -22,6 +23,7 @@ const usage = `usage: swarmbox convert [OPTIONS] FOLDER --out FOLDER
   --registry PREFIX    where to push the images that you build, such as ghcr.io/team
   --choose ID=CHOICE   make one of the decisions in the list
   --language LANGUAGE  en (default) or ko, for the list and DEPLOY.md
+  --all                list the routine changes too
   --json               print the result as JSON
   Exit status: 0 if the stack is ready, 1 if a decision is open or the comparison fails,
   and 2 for a wrong option or an unreadable project.`;
@@ -37,6 +39,7 @@ const { values, positionals } = readOptions(usage, {
     registry: { type: 'string' },
     choose: { type: 'string', multiple: true, default: [] },
     language: { type: 'string', default: 'en' },
+    all: { type: 'boolean', default: false },
     json: { type: 'boolean', default: false },
   },
 });
@@ -58,7 +61,7 @@ const options: Options = {
   files: values.file,
   envFiles: values['env-file'],
   profiles: values.profile,
-  variables: process.env as Record<string, string>,
+  variables: withoutLoaded(process.env as Record<string, string>),
   choices: Object.fromEntries(choices),
   language,
   out: diskFolder(out).directory,
@@ -77,7 +80,7 @@ try {
   const converted = convert(folder, options);
   const result = converted.ok ? converted : stop(converted.message[language]);
   const { changes, open, name } = result;
-  const known = changes.flatMap(({ decision }) => decision?.id ?? []);
+  const known = [...new Set(changes.flatMap(({ decision }) => (decision ? [decision.groupId, decision.ownId] : [])))];
   for (const [id] of choices)
     if (!known.includes(id)) stop(`There's no decision "${id}". This project has: ${known.join(', ') || 'none'}`);
   progress.show('Running the project and the stack to compare them');
@@ -86,11 +89,17 @@ try {
   await uninterrupted(() => writeResult(out, result.files));
 
   const isReady = open.length === 0 && comparison.verdict !== 'fault';
-  // The terminal shows the end of the output, so what is left to do comes last.
+  const section = (title: Text, entries: readonly Change[]): string[] =>
+    entries.length > 0 ? [title[language], ...listLines(entries, language), ''] : [];
+  const decided = changes.filter((change) => !isOpen(change));
+  const routine = decided.filter(({ needsAttention }) => !needsAttention);
   const lines = [
-    words.changes[language],
-    ...listLines(changes.slice(open.length), language),
-    '',
+    ...section(words.open, changes.filter(isOpen)),
+    ...section(
+      words.attention,
+      decided.filter(({ needsAttention }) => needsAttention),
+    ),
+    ...(values.all ? section(words.routine, routine) : [say(words.folded, { n: routine.length })[language], '']),
     comparison.summary[language],
   ];
   if (isReady)
@@ -98,10 +107,10 @@ try {
       say(words.ready, { name, file: join(out, 'DEPLOY.md') })[language],
       `  (cd ${shellWord(out)} && . ./variables.sh && npx --no -- swarmbox rehearse --name ${name} stack.yml)`,
     );
-  if (open.length > 0) {
-    lines.push('', words.open[language], ...listLines(changes.slice(0, open.length), language));
-    lines.push('', say(words.notReady, { file: join(out, 'stack.yml') })[language]);
-  }
+  if (open.length > 0)
+    lines.push(
+      say(words.notReady, { file: join(out, 'stack.yml'), names: open.map(({ id }) => id).join(', ') })[language],
+    );
   const json = {
     name,
     files: result.files.map(({ path }) => path),

@@ -1,20 +1,23 @@
 import type { Container } from '../../emulator/engine/containers/container.ts';
 import type { Daemon } from '../../emulator/engine/daemon.ts';
-import type { FileSystem, Space } from '../../emulator/host/index.ts';
+import type { Space } from '../../emulator/host/index.ts';
 import type { Lab } from '../lab.ts';
+import { earlierData, filesAt } from './writes.ts';
 
 /* What a container gets, in terms that are the same for one of Compose and for a task's. */
 
 /** `service` is whether it runs at all. */
-export type Aspect = 'service' | 'environment' | 'command' | 'user' | 'files' | 'names' | 'ports';
+export type Aspect = 'service' | 'environment' | 'command' | 'user' | 'files' | 'names' | 'ports' | 'routes';
 
 export interface Fact {
   readonly aspect: Aspect;
   /**
    * - `environment`: a variable's name.
-   * - `files`: a file's path, or `write PATH` for what can be written to a mount, and whether it has its earlier data.
-   * - `names`: a host name.
+   * - `files`: a file's path, `data PATH` for a mount's earlier data, `write PATH` if it can be written to, and
+   *   `keep PATH` if the next container finds what was written.
+   * - `names`: a host name, or `NAME in its health check` for one of its own that has to resolve before it's healthy.
    * - `ports`: `80/tcp` for the old server, `80/tcp on other nodes`, `80/tcp on one address`, or `from SERVICE`.
+   * - `routes`: what it finds through Docker's socket.
    */
   readonly subject: string;
   readonly value: string;
@@ -22,21 +25,26 @@ export interface Fact {
   readonly others: readonly string[];
 }
 
-/** By aspect and subject. */
-export type Facts = ReadonlyMap<string, Fact>;
+/** How a container was started, and where. */
+export interface Surroundings {
+  readonly node: string;
+  readonly argv: readonly string[];
+  readonly environment: ReadonlyMap<string, string>;
+  readonly labels: Readonly<Record<string, string>>;
+  /** Those of a task's service. */
+  readonly serviceLabels: Readonly<Record<string, string>> | undefined;
+  readonly networks: readonly string[];
+  readonly hasSocket: boolean;
+}
 
 export interface Questions {
   /** The service of a container with these labels. */
   readonly serviceOf: (labels: Readonly<Record<string, string>>) => string;
-  /** The host names to look up. */
-  readonly names: readonly string[];
   /** The files and folders to read, by service. */
   readonly paths: (service: string) => readonly string[];
 }
 
-export const dataMark = '.earlier-data';
-
-interface Running {
+export interface Running {
   readonly container: Container;
   readonly space: Space;
   readonly daemon: Daemon;
@@ -73,24 +81,17 @@ const userOf = ({ container: { main } }: Running): Pairs => [
   ['groups', main?.user.groups?.join()],
 ];
 
-function* contentsOf(files: FileSystem, path: string): Pairs {
-  if (!files.exists(path)) return;
-  const { kind } = files.stat(path);
-  const inside = kind === 'directory' ? files.smallFiles(path, 200, Infinity) : [];
-  for (const [name, content] of kind === 'file' ? [['', files.readFile(path)] as const] : inside)
-    if (!name.endsWith(dataMark)) yield [path + name, `${files.stat(path + name).mode & 0o100}:${content}`];
-}
+/** Its root and its mounts. */
+export const placesOf = ({ container }: Running): string[] => [
+  '/',
+  ...container.mounts.map(({ point }) => point.Destination.replace(/(?<=.)\/+$/, '')),
+];
 
-function* filesOf({ space: { files }, container }: Running, paths: readonly string[]): Pairs {
-  const own = container.mounts.map(({ point }) => point.Destination.replace(/(?<=.)\/+$/, ''));
-  for (const path of paths) yield* contentsOf(files, path);
-  for (const { target, type, readOnly } of files.mounts) {
-    if (!own.includes(target) && target !== '/') continue;
-    const mark = `${target}/${dataMark}`;
-    const data = target !== '/' && files.exists(mark) ? files.readFile(mark) : '';
-    const access = readOnly ? '' : type === 'tmpfs' ? 'memory' : 'disk';
-    yield [`write ${target}`, access + data];
-  }
+function* filesOf(running: Running, paths: readonly string[]): Pairs {
+  const { files } = running.space;
+  for (const [path, content] of paths.flatMap((each) => filesAt(files, each)))
+    yield [path, `${files.stat(path).mode & 0o100}:${content}`];
+  for (const path of placesOf(running)) yield [`data ${path}`, earlierData(files, path)];
 }
 
 function* portsOf({ container, daemon, isOnOldServer }: Running): Pairs {
@@ -127,17 +128,44 @@ const addressesOf = ({ container: { endpoints, task } }: Running): string[] => [
   ...(task?.endpoint?.virtualIps ?? []).map(({ addr }) => addr.replace(/\/.*/, '')),
 ];
 
-/** The facts about one container of each service that is up. */
-export function factsOf(lab: Lab, { serviceOf, names, paths }: Questions): Map<string, Facts> {
-  const all = runningIn(lab).filter(isUp);
-  const services = new Map(all.map((each) => [serviceOf(each.container.config.Labels), each]));
+export function surroundingsOf(lab: Lab, running: Running): Surroundings {
+  const { config, argv, main, mounts } = running.container;
+  const service = lab.view().swarm?.services[config.Labels['com.docker.swarm.service.id'] ?? ''];
+  return {
+    node: running.daemon.host.name,
+    argv,
+    environment: main?.env ?? new Map(),
+    labels: config.Labels,
+    serviceLabels: service && (service.spec.Labels ?? {}),
+    networks: networksOf(running),
+    hasSocket: mounts.some(({ point }) => point.Source.endsWith('/docker.sock')),
+  };
+}
+
+/** The host names to look up, and those that a task found when its health check first ran. */
+export interface Lookups {
+  readonly names: readonly string[];
+  readonly atFirstCheck: WeakMap<Space, ReadonlySet<string>>;
+}
+
+/** What can be read off one container of each service. */
+export function factsOf(
+  services: ReadonlyMap<string, Running>,
+  { paths }: Questions,
+  { names, atFirstCheck }: Lookups,
+): Map<string, Fact[]> {
+  const all = [...services.values()];
   const owners = new Map([...services].flatMap(([name, each]) => addressesOf(each).map((address) => [address, name])));
-  const namesOf = ({ space }: Running): Pairs =>
-    names.map((name) => {
+  function* namesOf(service: string, { space, container }: Running): Pairs {
+    const checked = new Set(container.config.Healthcheck?.Test?.join(' ').split(/[^\w.-]+/));
+    for (const name of names) {
       const addresses = space.lookup(name) ?? [];
-      const targets = new Set(addresses.map((address) => owners.get(address) ?? address));
-      return [name, [...targets].sort().join(), addresses.flatMap((address) => owners.get(address) ?? [])];
-    });
+      const found = addresses.flatMap((address) => (address === '127.0.0.1' ? service : (owners.get(address) ?? [])));
+      yield [name, [...new Set(found.length > 0 ? found : addresses)].sort().join(), found];
+      if (checked.has(name) && found.includes(service) && (!container.task || atFirstCheck.get(space)?.has(name)))
+        yield [`${name} in its health check`, 'resolves'];
+    }
+  }
   const peersOf = (running: Running): Pairs =>
     [...services].flatMap(([name, other]) =>
       other !== running && networksOf(other).some((network) => networksOf(running).includes(network))
@@ -151,7 +179,7 @@ export function factsOf(lab: Lab, { serviceOf, names, paths }: Questions): Map<s
         ['command', commandOf(running)],
         ['user', userOf(running)],
         ['files', filesOf(running, paths(name))],
-        ['names', namesOf(running)],
+        ['names', namesOf(name, running)],
         ['ports', [...portsOf(running), ...peersOf(running)]],
       ];
       const facts = aspects.flatMap(([aspect, pairs]) =>
@@ -159,7 +187,7 @@ export function factsOf(lab: Lab, { serviceOf, names, paths }: Questions): Map<s
           value || (value === '' && aspect === 'environment') ? { aspect, subject, value, others } : [],
         ),
       );
-      return [name, new Map(facts.map((fact) => [`${fact.aspect} ${fact.subject}`, fact]))];
+      return [name, facts];
     }),
   );
 }

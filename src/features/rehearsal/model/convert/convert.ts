@@ -4,18 +4,20 @@ import { withoutSecrets } from '../../../../sharing/secrets/index.ts';
 import { projectIn, relative } from './folder.ts';
 import { guideText } from './output/advice.ts';
 import { labelCommands, networkCommands } from './output/commands.ts';
+import { freeTextIn, linesOf } from './output/free-text.ts';
 import { guide } from './output/guide.ts';
 import { keptFile, outsideFile } from './output/overrides.ts';
-import { variablesFile } from './output/shell.ts';
 import { stackFile } from './output/stack-file.ts';
-import { lockedPath } from './passwords.ts';
+import { variablesFile } from './output/variables-file.ts';
 import { Plan, swarmName, type Draft } from './plan.ts';
 import { fates, keysWith } from './rules/fates.ts';
-import { convertImage, keepImageOutside } from './rules/images.ts';
+import { convertHostName } from './rules/host-name.ts';
+import { convertImage, holdImages, keepImageOutside } from './rules/images.ts';
 import { convertLifecycle, isOneOff } from './rules/lifecycle.ts';
 import { convertNetworks } from './rules/networks.ts';
 import { convertPorts } from './rules/ports.ts';
 import { convertSettings } from './rules/settings.ts';
+import { convertSocket } from './rules/socket.ts';
 import { convertTraefik } from './rules/traefik.ts';
 import { decideUnsupported } from './rules/unsupported.ts';
 import { convertMounts, keepDataOutside } from './rules/volumes.ts';
@@ -24,19 +26,19 @@ import { refusalWords } from './words/refusals.ts';
 
 const refusal = (template: Text, values: Values = {}): Refusal => ({ ok: false, message: say(template, values) });
 
-const isOpen = ({ decision }: Change): boolean => decision !== undefined && decision.chosen === undefined;
+export const isOpen = ({ decision }: Change): boolean => decision !== undefined && decision.chosen === undefined;
 
 /** Lists what the project has, but the stack doesn't need. */
 function noteLeftOut(plan: Plan): void {
   const { project, disabledServices, composeFiles } = plan.read;
   const used = withoutUnused(project);
   for (const [name, { profiles = [] }] of Object.entries(disabledServices))
-    plan.note('inactive-profile', ['services', name], { values: { names: profiles.join(', ') } });
+    plan.note('inactive-profile', ['services', name], { names: profiles.join(', ') });
   for (const kind of ['networks', 'volumes', 'secrets', 'configs', 'models'] as const)
     for (const key of Object.keys(project[kind]))
       if (!Object.hasOwn(used[kind], key) && key !== 'default') plan.gather('unused', [kind], `${kind}.${key}`);
   for (const key of keysWith('dropped', fates.project, project)) plan.gather('extensions', [], key);
-  if (composeFiles.length > 1) plan.note('merged', [], { values: { names: composeFiles.map(plan.shown).join(', ') } });
+  if (composeFiles.length > 1) plan.note('merged', [], { names: composeFiles.map(plan.shown).join(', ') });
   const { folder, options } = plan;
   if (options.files?.length) return;
   for (const name of folder.list(folder.directory).toSorted())
@@ -55,7 +57,7 @@ function applyRules(plan: Plan): void {
       out: {},
       deploy: {},
       constraints: new Set(),
-      needsOneWriter: false,
+      hasData: false,
       isJob: false,
     };
     draft.isJob = isOneOff(plan, draft);
@@ -68,14 +70,37 @@ function applyRules(plan: Plan): void {
     keepDataOutside(plan, name);
     keepImageOutside(plan, name);
   }
+  holdImages(plan);
   convertNetworks(plan);
-  convertTraefik(plan);
+  for (const draft of plan.drafts.values()) convertHostName(plan, draft);
+  convertSocket(plan, convertTraefik(plan));
   const servers = [...plan.drafts.values()].filter(({ isJob }) => !isJob);
   if (servers.length > 0 && servers.every(({ constraints }) => constraints.has(plan.pin))) plan.note('all-pinned', []);
   noteLeftOut(plan);
-  for (const name of plan.variables.unset) plan.gather('unset-variable', [], name);
-  plan.noteGathered();
+  plan.note('own-layer', []);
 }
+
+/** Lists what became of the project's variables, once everything that uses them is written. */
+function noteVariables(plan: Plan): void {
+  const { variables, folder, options } = plan;
+  for (const name of variables.unset) plan.gather('unset-variable', [], name);
+  for (const [name, other] of variables.renamed) plan.gather('renamed-variable', [], `${name} → ${other}`);
+  // A page has no shell. There, the owner has typed them in for this project.
+  for (const name of folder.isRealPath ? variables.kept.keys() : [])
+    if (Object.hasOwn(options.variables ?? {}, name)) plan.gather('shell-variable', [], name);
+}
+
+/** Git only gets the files that are named here, so whatever DEPLOY.md or the owner adds later stays out too. */
+const ignoreFile = (files: readonly OutputFile[]): string =>
+  [
+    '/*',
+    '!/.gitignore',
+    '!/versions.sh',
+    '!/release.txt',
+    ...files.flatMap(({ path, isPrivate }) => (isPrivate ? [] : `!/${path}`)),
+  ]
+    .map((line) => `${line}\n`)
+    .join('');
 
 /** The first choice that no decision offers. */
 function wrongChoice({ changes, options }: Plan): Refusal | undefined {
@@ -120,42 +145,42 @@ export function convert(folder: Folder, given: Options = {}): Conversion | Refus
   const wrong = wrongChoice(plan);
   if (wrong) return wrong;
 
+  noteVariables(plan);
+  plan.noteGathered();
+  const asked = plan.changes.flatMap((change) => (isOpen(change) ? change.decision! : []));
+  const open = [...new Map(asked.map((decision) => [decision.id, decision])).values()];
+  const stack = stackFile(plan, open);
+  const freeText = freeTextIn(stack, plan.declared);
+  if (freeText.length > 0) plan.note('free-text', [], { lines: linesOf(freeText) });
+
   const services = Object.keys(read.project.services);
-  const rank = (change: Change): number => (isOpen(change) ? -2 : services.indexOf(change.service ?? ''));
-  const changes = plan.changes.toSorted((a, b) => rank(a) - rank(b));
-  const open = changes.flatMap((change) => (isOpen(change) ? change.decision! : []));
+  const urgency = (change: Change): number => (isOpen(change) ? 0 : change.needsAttention ? 1 : 2);
+  const position = ({ service }: Change): number =>
+    service === undefined ? services.length : services.indexOf(service);
+  const changes = plan.changes.toSorted((a, b) => urgency(a) - urgency(b) || position(a) - position(b));
   const variables = variablesFile(plan, isCopied ? 'localhost' : (registry ?? ''));
   const file = (path: string, content: string, isPrivate = false): OutputFile => ({ path, content, isPrivate });
-  const ignored = [
-    'variables.sh',
-    'secrets/',
-    'backups/',
-    '.converted',
-    lockedPath,
-    ...plan.files.flatMap(({ path, isPrivate }) => (isPrivate && !path.startsWith('secrets/') ? path : [])),
-  ];
   const kept = keptFile(plan);
-  const ignoreFile = ignored.map((path) => `/${path}\n`).join('');
-  const stack = stackFile(plan, open);
   const guideParts = guide(plan, changes, { isCopied, isRemote });
+  const files = [
+    file('stack.yml', stack, freeText.length > 0),
+    file('DEPLOY.md', guideText(guideParts, stack)),
+    file('variables.sh', variables.text, true),
+    ...(work.outside.size > 0 ? [file('outside.yml', outsideFile(plan))] : []),
+    ...(kept === undefined ? [] : [file('kept.yml', kept)]),
+    ...plan.files,
+  ];
   return {
     ok: true,
     name: plan.name,
-    files: [
-      file('stack.yml', stack),
-      file('DEPLOY.md', guideText(guideParts, stack)),
-      file('variables.sh', variables.text, true),
-      file('.gitignore', ignoreFile),
-      ...(work.outside.size > 0 ? [file('outside.yml', outsideFile(plan))] : []),
-      ...(kept === undefined ? [] : [file('kept.yml', kept)]),
-      ...plan.files,
-    ],
+    files: [...files, file('.gitignore', ignoreFile(files))],
     guide: guideParts,
     hasPasswords: plan.hasPasswords,
     changes,
     open,
     variables: variables.values,
     setup: [...labelCommands(plan), ...networkCommands(plan), ...work.secrets.values()],
+    copies: [...work.stores.values()].flatMap((store) => (store.kind === 'unnamed' ? store : [])),
     services: Object.fromEntries([...plan.drafts.keys()].map((each) => [each, plan.serviceName(each)])),
   };
 }

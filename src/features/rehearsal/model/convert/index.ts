@@ -1,3 +1,3 @@
-export { convert } from './convert.ts';
+export { convert, isOpen } from './convert.ts';
 export { folderOf } from './folder.ts';
 export type * from './types.ts';

@@ -1,11 +1,14 @@
 import { say, type Text, type Values } from '../../../../i18n/text.ts';
 import type { Path, ResolvedProject, Service } from '../../../../lab/rules/compose-project.ts';
 import { isWithin } from '../../../../lab/rules/workloads.ts';
+import type { Declared } from '../../../../sharing/private/harmless.ts';
+import { declaredIn } from './declared.ts';
 import { relative, textIn, unknownHome, unknownRoot } from './folder.ts';
 import { indexSources, keyOf, type Written } from './sources.ts';
-import type { Change, Decision, Folder, Options, OutputFile, Subject } from './types.ts';
-import { escaped, StackVariables, type Setting } from './variables.ts';
-import { changeWords, type ChangeKind } from './words/changes.ts';
+import type { Change, Folder, Options, OutputFile, Subject } from './types.ts';
+import { escaped } from './templates.ts';
+import { StackVariables, underCompose, type Setting } from './variables.ts';
+import { changeWords, needAttention, type ChangeKind } from './words/changes.ts';
 import { choiceWords } from './words/choices.ts';
 
 export type Fields = Record<string, unknown>;
@@ -19,7 +22,8 @@ export interface Draft {
   readonly out: Fields;
   readonly deploy: Fields;
   readonly constraints: Set<string>;
-  needsOneWriter: boolean;
+  /** It can write to a volume or a folder of the app's. */
+  hasData: boolean;
   isJob: boolean;
 }
 
@@ -31,13 +35,26 @@ export type Store =
   /** It has no name there, so its data has to be copied out of the container. */
   | ({ readonly kind: 'unnamed' } & Readonly<Record<'key' | 'name' | 'service' | 'target', string>>);
 
+/** Something about a service's container today, which DEPLOY.md records in versions.sh. */
+export interface Version {
+  readonly service: string;
+  /** The key that gets it. An image's variable is its digest with the `@`, and follows its tag. */
+  readonly key: 'image' | 'hostname';
+  /** That key's text, with the variable. */
+  readonly text: string;
+  /** The variable's value until it's recorded. */
+  readonly fallback: string;
+  /** A command that fails once the owner has asked for something else. */
+  readonly holdsIf?: string;
+}
+
 /** What DEPLOY.md has to do besides deploying. */
 interface Work {
   readonly builds: Map<string, string[]>;
   /** Commands that keep the result's folder out of a build's context. */
   readonly ignores: Set<string>;
-  /** The services whose tag names no version, by the variable for the image that they run today. `image` uses it. */
-  readonly versions: Map<string, { readonly service: string; readonly image: string }>;
+  /** By the names of their variables. */
+  readonly versions: Map<string, Version>;
   readonly stores: Map<string, Store>;
   readonly networks: string[];
   /** Commands by the name of the secret or config that they create. */
@@ -48,13 +65,11 @@ interface Work {
   readonly outside: Set<string>;
 }
 
-interface Details {
-  readonly values?: Values;
-  readonly explains?: readonly Subject[];
-}
-
-interface Question extends Details {
+interface Question {
   readonly id: string;
+  /** The ID under which it's asked once for all who have it. Their choices must be the same. */
+  readonly group?: string;
+  readonly values?: Values;
   readonly choices: readonly (keyof typeof choiceWords | number)[];
   /** Without one, only the owner can decide. */
   readonly safe?: string | undefined;
@@ -74,6 +89,7 @@ export class Plan {
   readonly filesRead: readonly string[];
   readonly name: string;
   readonly sources: ReadonlyMap<string, Written>;
+  readonly declared: Declared;
   readonly variables: StackVariables;
   readonly drafts = new Map<string, Draft>();
   readonly sections = { networks: {} as Fields, volumes: {} as Fields, configs: {} as Fields, secrets: {} as Fields };
@@ -90,7 +106,7 @@ export class Plan {
     outside: new Set(),
   };
   /** Entries that name all the settings of a service to which they apply. */
-  readonly #gathered = new Map<string, { kind: ChangeKind; path: Path; names: Set<string>; explains: Subject[] }>();
+  readonly #gathered = new Map<string, { kind: ChangeKind; path: Path; names: Set<string> }>();
 
   constructor(folder: Folder, options: Options, read: ResolvedProject, filesRead: readonly string[]) {
     const composeFiles = filesRead.filter((file) => read.composeFiles.includes(file) || /\.ya?ml$/.test(file));
@@ -100,8 +116,10 @@ export class Plan {
     this.filesRead = filesRead;
     this.name = options.name ?? swarmName(read.project.name.slice(0, 30));
     this.sources = indexSources(folder, composeFiles);
+    this.declared = declaredIn(read.project);
     this.variables = new StackVariables(
       read,
+      this.declared,
       composeFiles.map((file) => textIn(folder.read(file)) ?? ''),
     );
   }
@@ -111,7 +129,7 @@ export class Plan {
   }
 
   get hasPasswords(): boolean {
-    return this.variables.values.size > 0 || this.files.some(({ isPrivate }) => isPrivate);
+    return this.variables.moved.size > 0 || this.files.some(({ isPrivate }) => isPrivate);
   }
 
   /** A service's name in the stack. With the stack's name, it may have 63 characters. */
@@ -123,51 +141,49 @@ export class Plan {
     return isFree && clean.length <= room ? clean : `${swarmName(clean.slice(0, room - 4))}-${names.indexOf(name)}`;
   }
 
-  note(kind: ChangeKind, path: Path, { values, explains = [] }: Details = {}, decision?: Decision): void {
-    const service = path[0] === 'services' && path[1] !== undefined ? String(path[1]) : undefined;
-    const { what, why, lesson } = changeWords[kind];
-    const filled = (text: Text): Text => say(text, { service: service ?? '', stack: this.name, ...values });
-    this.changes.push({
-      kind,
-      service,
-      place: this.#placeOf(path),
-      what: filled(what),
-      why: filled(why),
-      lesson,
-      decision,
-      explains,
-    });
+  note(kind: ChangeKind, path: Path, values: Values = {}): void {
+    this.changes.push(this.#change(kind, path, values));
   }
 
-  /** Lists a decision, and returns the choice to go on with. */
+  /**
+   * Lists a decision, and returns the choice to go on with.
+   *
+   * @param explains what a container loses by a choice. It's never asked about a default, which mustn't lose anything
+   */
   decide(kind: ChangeKind, path: Path, question: Question, explains?: (choice: string) => Subject[]): string {
-    const { id, values = {} } = question;
-    const given = Object.hasOwn(this.options.choices ?? {}, id) ? this.options.choices?.[id] : undefined;
+    const { id: ownId, group = ownId, values = {}, safe } = question;
+    const made = new Map(Object.entries(this.options.choices ?? {}));
+    const id = made.has(ownId) ? ownId : group;
     const choices = question.choices.map((each) =>
       typeof each === 'number'
         ? { id: String(each), text: say(choiceWords.port, { port: each }) }
-        : { id: each, text: say(choiceWords[each], values) },
+        : { id: each, text: choiceWords[each] },
     );
-    const chosen = given ?? question.safe;
+    const chosen = made.get(id) ?? safe;
     const choice = choices.find((each) => each.id === chosen)?.id ?? choices[0]!.id;
-    this.note(kind, path, { values, explains: explains?.(choice) ?? [] }, { id, choices, chosen });
+    const change = this.#change(kind, path, values);
+    this.changes.push({
+      ...change,
+      decision: { id, groupId: group, ownId, choices, chosen },
+      needsAttention: change.needsAttention || choice !== safe,
+      explains: choice === safe ? [] : (explains?.(choice) ?? []),
+    });
     return choice;
   }
 
-  gather(kind: ChangeKind, path: Path, name: string, explains: readonly Subject[] = []): void {
+  gather(kind: ChangeKind, path: Path, name: string): void {
     const key = `${kind} ${path.slice(0, 2).join('.')}`;
-    const entry = this.#gathered.get(key) ?? { kind, path, names: new Set(), explains: [] };
+    const entry = this.#gathered.get(key) ?? { kind, path, names: new Set() };
     entry.names.add(name);
-    entry.explains.push(...explains);
     this.#gathered.set(key, entry);
   }
 
   noteGathered(): void {
-    for (const { kind, path, names, explains } of this.#gathered.values())
-      this.note(kind, path, { values: { names: [...names].join(', ') }, explains });
+    for (const { kind, path, names } of this.#gathered.values())
+      this.note(kind, path, { names: [...names].join(', ') });
   }
 
-  /** A text for the stack file with the value at a path of the project: with its variables, and without passwords. */
+  /** A text for the stack file with the value at a path of the project, and with its variables. */
   text(path: Path, value: string, more: Partial<Setting> = {}): string {
     const name = String(path.findLast((step) => typeof step === 'string'));
     const origin = this.read.originOf(path);
@@ -185,9 +201,9 @@ export class Plan {
   /** A size or a duration as it was written, such as `512M`, if a stack reads it the same way. */
   quantity(path: Path, value: string): string {
     const origin = this.read.originOf(path);
-    const resolved = origin?.text === undefined ? undefined : this.variables.resolve(origin.text, origin);
+    const resolved = origin?.text === undefined ? undefined : underCompose(origin.text, origin);
     return /^(\d+(\.\d+)?([hs]|ms|[kmg]b?|[KMG]B?))+$/.test(resolved ?? '')
-      ? this.variables.keep(origin!.text!)
+      ? this.text(path, resolved!)
       : this.text(path, value);
   }
 
@@ -202,18 +218,45 @@ export class Plan {
   /** The same for the stack file. */
   hostText(at: Path, path: string): string {
     const [variable, rest] = this.hostPath(path);
-    return variable ? variable + escaped(rest) : this.text(at, path);
+    if (!variable) return this.text(at, path);
+    if (/^\$(?!\$|\{?(PWD|HOME)\b)/.test(this.read.originOf(at)?.text ?? ''))
+      this.gather('resolved-path', at, this.shown(path));
+    return variable + escaped(rest);
   }
 
   /** The same for people. */
   shown = (path: string): string =>
     this.hostPath(path).join('').replace('${STACK_PROJECT}', '.').replace('${HOME}', '~');
 
+  #change(kind: ChangeKind, path: Path, values: Values): Change {
+    const service = path[0] === 'services' && path[1] !== undefined ? String(path[1]) : undefined;
+    const { what, why, lesson } = changeWords[kind];
+    const filled = (text: Text): Text => say(text, { service: service ?? '', stack: this.name, ...values });
+    return {
+      kind,
+      service,
+      place: this.#placeOf(path),
+      what: filled(what),
+      why: filled(why),
+      lesson,
+      decision: undefined,
+      needsAttention: needAttention.has(kind),
+      explains: [],
+    };
+  }
+
   #placeOf(path: Path): Change['place'] {
     const origin = path.map((_, i) => this.read.originOf(path.slice(0, path.length - i))).find(Boolean);
     const file = relative(this.folder.directory, origin?.file ?? this.read.composeFiles[0] ?? '');
     return { file, line: origin && this.sources.get(keyOf(origin))?.line, key: path.join('.') };
   }
+}
+
+/** The name of a variable for something about a service, such as `STACK_DIGEST_DB`. */
+export function versionVariable({ work }: Plan, what: string, service: string): string {
+  let name = `STACK_${what}_${service.replace(/\W/g, '_').toUpperCase()}`;
+  while (work.versions.has(name)) name += '_';
+  return name;
 }
 
 /** Adds an entry to a list in a map. */

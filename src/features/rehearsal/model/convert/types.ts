@@ -50,7 +50,12 @@ export interface Choice {
 }
 
 export interface Decision {
+  /** The one that is asked: `groupId`, unless the owner has used `ownId`. */
   readonly id: string;
+  /** It decides all the changes that have it at once. */
+  readonly groupId: string;
+  /** It decides this change alone. */
+  readonly ownId: string;
   readonly choices: readonly Choice[];
   /** The owner's choice, or else the safe default. Undefined while the decision is open. */
   readonly chosen: string | undefined;
@@ -70,7 +75,9 @@ export interface Change {
   /** A lesson and its step: `volumes#pin`. */
   readonly lesson: string;
   readonly decision: Decision | undefined;
-  /** The differences that it causes. */
+  /** Whether the owner should read it before deploying. The others are routine. */
+  readonly needsAttention: boolean;
+  /** The differences that the owner's choice causes. A default has none. */
   readonly explains: readonly Subject[];
 }
 
@@ -78,7 +85,7 @@ export interface OutputFile {
   /** Relative to the output folder. */
   readonly path: string;
   readonly content: Content;
-  /** It may hold a password: write it with mode 600, and keep it out of links and saved labs. */
+  /** It may hold a password, so Git ignores it. Write it with mode 600, and keep it out of links and saved labs. */
   readonly isPrivate: boolean;
 }
 
@@ -103,7 +110,7 @@ export interface Conversion {
   readonly guide: readonly GuidePart[];
   /** Whether the private files hold anything of the project's: a variable's value or a secret. */
   readonly hasPasswords: boolean;
-  /** Open decisions come first. */
+  /** Open decisions come first, and then whatever else needs attention. */
   readonly changes: readonly Change[];
   /** While there are any, the files show each one's first choice, and Docker refuses stack.yml. */
   readonly open: readonly Decision[];
@@ -111,6 +118,8 @@ export interface Conversion {
   readonly variables: Readonly<Record<string, string>>;
   /** The commands of DEPLOY.md that the stack needs on any swarm: node labels, networks and secrets. */
   readonly setup: readonly string[];
+  /** The new volumes, into which DEPLOY.md copies what a service's container has at `target`. */
+  readonly copies: readonly Readonly<Record<'name' | 'service' | 'target', string>>[];
   /** Each service's name in the stack, by its name in the project. */
   readonly services: Readonly<Record<string, string>>;
 }

@@ -1,26 +1,23 @@
-import { interpolateAsStack, type Origin, type ResolvedProject } from '../../../../lab/rules/compose-project.ts';
-import { isDistinctive, isPassword, passwordsIn } from './passwords.ts';
+import {
+  ComposeVariables,
+  interpolateAsStack,
+  type Origin,
+  type ResolvedProject,
+} from '../../../../lab/rules/compose-project.ts';
+import { isHarmless, type Declared } from '../../../../sharing/private/harmless.ts';
+import { escaped, namesIn, partsOf, shellTemplate, shownBy, withNames } from './templates.ts';
 
 /* Writes values so that a stack's interpolation gives them back, and collects the variables that this takes. */
 
-/** Exporting these would fail, or would change how the shell or the Docker client works. */
-const reserved =
-  /^(_|PATH|CDPATH|HOME|(OLD)?PWD|SHELL|USER(NAME)?|LOGNAME|HOST(NAME)?|E?[UG]ID|GROUPS|PPID|RANDOM|SECONDS|LINENO|IFS|ENV|TERM|TMPDIR|LANG|PS\d|PROMPT\w*|HIST\w+|SHELLOPTS|(BASH|LD_|LC_|SSH_|COMPOSE_|STACK_|BUILDX_)\w*|DOCKER_(HOST|CONTEXT|CONFIG|TLS\w*|CERT_PATH|API_VERSION|BUILDKIT|DEFAULT_PLATFORM|CONTENT_TRUST)|\w+_(PROXY|proxy)|path|status)$/;
-
-export const escaped = (text: string): string => text.replaceAll('$', '$$$$');
-
-export const namesIn = (text: string): string[] =>
-  [...text.replaceAll('$$', '').matchAll(/\$\{?([a-z_]\w*)/gi)].map(([, name]) => name!);
-
-/** The parts of a written text that may stand for one value of its long form: of `KEY=value`, `80:80` or a command. */
-const partsOf = (text: string): string[] => [
-  text,
-  text.slice(text.indexOf('=') + 1),
-  ...(text.replace(/\/(tcp|udp)$/, '').match(/(?:\$\{[^}]*\}|[^:])+/g) ?? []),
-  ...(text.match(/(?:\$\{[^}]*\}|"[^"]*"|'[^']*'|\S)+/g) ?? []).map((word) =>
-    word.replace(/"([^"]*)"|'([^']*)'/g, '$1$2'),
-  ),
-];
+/** A project's own variable with such a name gets another one. Exporting it would fail, or change how programs work. */
+const reserved = new RegExp(
+  `^(${String.raw`_ PATH CDPATH HOME (OLD)?PWD SHELL USER(NAME)? LOGNAME HOST(NAME)? E?[UG]ID GROUPS PPID RANDOM SECONDS LINENO
+  IFS ENV TERM TMPDIR LANG PS\d PROMPT\w* HIST\w+ SHELLOPTS path status \w+_(PROXY|proxy) \w+_OPTIONS
+  (BASH|LD_|LC_|SSH_|SSL_|GIT_|COMPOSE_|STACK_|BUILDX_|NODE_(?!ENV$)|NPM_|npm_|PYTHON)\w*
+  DOCKER_(HOST|CONTEXT|CONFIG|TLS\w*|CERT_PATH|API_VERSION|BUILDKIT|DEFAULT_PLATFORM|CONTENT_TRUST)`
+    .split(/\s+/)
+    .join('|')})$`,
+);
 
 export interface Setting {
   readonly service: string;
@@ -28,115 +25,127 @@ export interface Setting {
   readonly name: string;
   readonly value: string;
   readonly origin: Origin | undefined;
-  /** The whole command, if the value is one of its words. */
-  readonly context?: string;
+  /** Only a harmless value may be written out, as for a variable or a build argument. */
+  readonly isSorted?: boolean;
   /** Of two parts with the same value, it's the later one. */
   readonly isLast?: boolean;
 }
 
 export interface Spelling {
   readonly text: string;
-  readonly change?: 'password' | 'resolved-variable';
+  readonly change?: 'private-value' | 'resolved-variable';
 }
 
+/** A variable that the converter has made up. */
+export interface Moved {
+  readonly value: string;
+  /** A word of the shell that computes it from the project's variables. */
+  readonly word: string | undefined;
+}
+
+function attempt(interpolate: () => string): string | undefined {
+  try {
+    return interpolate();
+  } catch {
+    return undefined;
+  }
+}
+
+export const underCompose = (text: string, { variables }: Pick<Origin, 'variables'>): string | undefined =>
+  attempt(() =>
+    new ComposeVariables(
+      (name) => variables.get(name),
+      () => undefined,
+    ).interpolate(text, []),
+  );
+
 export class StackVariables {
-  /** What variables.sh exports. */
-  readonly values = new Map<string, string>();
+  /** The project's variables that the stack uses, with their values if they have any. */
+  readonly kept = new Map<string, string | undefined>();
+  /** Their names begin with `STACK_ENV_`, so no program and no other project reads them by mistake. */
+  readonly moved = new Map<string, Moved>();
   /** Variables that the stack uses, and that have neither a value nor a default. */
   readonly unset = new Set<string>();
-  /** The project's passwords that can be recognized anywhere. */
-  readonly passwords: readonly string[];
+  /** The project's variables that had to get another name. */
+  readonly renamed = new Map<string, string>();
   readonly #project: ReadonlyMap<string, string>;
-  readonly #mentioned: ReadonlySet<string>;
+  readonly #declared: Declared;
+  readonly #source: string;
 
   /** @param texts those of the Compose files */
-  constructor({ variables, project }: ResolvedProject, texts: readonly string[]) {
-    const environments = Object.values(project.services).flatMap((each) => Object.entries(each.environment ?? {}));
-    const passedOn = environments.flatMap(([name, value]) => (value === null ? name : []));
+  constructor({ variables }: ResolvedProject, declared: Declared, texts: readonly string[]) {
     this.#project = variables;
-    this.#mentioned = new Set([...texts.flatMap(namesIn), ...passedOn]);
-    const settings = [...environments, ...[...variables].filter(([name]) => this.#mentioned.has(name))];
-    const found = settings.flatMap(([name, value]) => (value && isPassword(name, value) ? value : []));
-    this.passwords = [...new Set(found)].filter((each) => isDistinctive(each) && !each.startsWith('/'));
+    this.#declared = declared;
+    this.#source = texts.join('\n');
   }
 
-  /** A reference to a variable with this value, under the setting's own name if that is free. */
-  define(service: string, wanted: string, value: string): string {
-    const clean = (text: string): string => text.replace(/\W+/g, '_').replace(/^(?=\d)/, '_');
+  /** The name of a variable with this value. It has the service's name too if the setting's own is taken. */
+  define(service: string, setting: string, value: string, word?: string): string {
+    const named = (text: string): string => `STACK_ENV_${text.replace(/\W+/g, '_').toUpperCase()}`;
     const fits = (name: string): boolean => {
-      const known = this.values.get(name) ?? (this.#mentioned.has(name) ? (this.#project.get(name) ?? null) : value);
-      return known === value && !reserved.test(name);
+      const known = this.moved.get(name);
+      return !known || (known.value === value && known.word === word);
     };
-    const longer = clean(
-      `${reserved.test(`${service}_x`.toUpperCase()) ? 'APP_' : ''}${service}_${wanted}`,
-    ).toUpperCase();
-    let name = /^[A-Z]/.test(wanted) && fits(clean(wanted)) ? clean(wanted) : longer;
-    for (let n = 2; !fits(name); n++) name = `APP_${longer}_${n}`;
-    this.values.set(name, value);
-    return `\${${name}}`;
+    let name = fits(named(setting)) ? named(setting) : named(`${service}_${setting}`);
+    for (let n = 2; !fits(name); n++) name = named(`${service}_${setting}_${n}`);
+    this.moved.set(name, { value, word });
+    return name;
   }
 
-  /** What a stack makes of a text; undefined if it can't use it. */
-  resolve(text: string, origin: Origin): string | undefined {
-    const isUsable = (name: string): boolean =>
-      !reserved.test(name) && origin.variables.get(name) === this.#project.get(name);
-    if (!namesIn(text).every(isUsable)) return undefined;
-    try {
-      return interpolateAsStack(text, (name) => origin.variables.get(name));
-    } catch {
-      return undefined;
-    }
-  }
-
-  /** Exports the variables of a text that goes into the stack as it was written. */
-  keep(text: string): string {
-    for (const name of namesIn(text)) {
-      const value = this.#project.get(name);
-      if (value !== undefined) this.values.set(name, value);
-      else if (!new RegExp(`\\{${name}:?-`).test(text)) this.unset.add(name);
-    }
-    return text;
+  /** A text of the project with the names that variables.sh gives to its variables, which it then exports. */
+  adopt(text: string, { variables }: Pick<Origin, 'variables'>): string {
+    return withNames(text, (name) => {
+      const value = variables.get(name);
+      if (value === undefined && !new RegExp(`\\{${name}:?[-+]`).test(text)) this.unset.add(name);
+      // An included project may have its own value.
+      const isOwn = value === this.#project.get(name);
+      const used = isOwn ? name.replace(reserved, 'STACK_VAR_$&') : this.define('included', name, value ?? '');
+      if (isOwn) this.kept.set(used, value ?? this.kept.get(used));
+      if (used !== name) this.renamed.set(name, used);
+      return used;
+    });
   }
 
   spell(setting: Setting): Spelling {
-    const { service, name, value, origin, context = `${name}=${value}` } = setting;
+    const { service, name, value, origin, isSorted = false } = setting;
     const written = origin?.text ?? '';
     const parts = namesIn(written).length > 0 ? partsOf(written).filter((part) => namesIn(part).length > 0) : [];
-    const same = origin ? parts.filter((part) => this.resolve(part, origin) === value) : [];
-    const text = setting.isLast ? same.at(-1) : same[0];
-    const fromVariables = namesIn(written).flatMap((each) => {
-      const known = origin?.variables.get(each) ?? '';
-      return isPassword(each, known) ? known : [];
-    });
-    const inside = [...passwordsIn(context), ...fromVariables, ...this.passwords].filter((each) =>
-      value.includes(each),
-    );
-    const isWhole = isPassword(name, value);
-    if (text !== undefined) {
-      // What the text itself gives away: its defaults, and what is between its variables.
-      const shown = text.replace(/\$\{\w+(?::?-([^}]*)|:?\?[^}]*)?\}|\$\w+/g, '$1');
-      const leaks = isWhole ? isPassword(name, shown) : inside.some((each) => shown.includes(each));
-      if (!leaks && passwordsIn(text).length === 0) return { text: this.keep(text) };
-    }
-    if (isWhole) return { text: this.define(service, name, value), change: 'password' };
-    if (inside.length > 0) return { text: this.#hide(setting, inside), change: 'password' };
-    const isResolved = parts.length > 0 && !partsOf(written).includes(escaped(value));
-    return { text: escaped(value), ...(isResolved && { change: 'resolved-variable' }) };
+    const same = origin ? parts.filter((part) => underCompose(part, origin) === value) : [];
+    const template = setting.isLast ? same.at(-1) : same[0];
+    if (origin && template !== undefined) return this.#spellTemplate(setting, template, origin);
+    const isResolved = origin !== undefined && parts.length > 0 && comesFromVariable(value, origin);
+    const isPrivate = (isSorted || isResolved) && !isHarmless(value, this.#declared, name);
+    const text = isPrivate ? `\${${this.define(service, name, value)}}` : escaped(value);
+    return { text, ...(isResolved ? { change: 'resolved-variable' } : isPrivate && { change: 'private-value' }) };
   }
 
-  #hide({ service, name, value }: Setting, passwords: readonly string[]): string {
-    const patterns = [...new Set(passwords)]
-      .sort((a, b) => b.length - a.length)
-      .map((each) => {
-        const pattern = each.replace(/[^\w\s]/g, '\\$&');
-        // In a URL, the user and the database often have the same name as the password.
-        return value.includes(`:${each}@`) && !isDistinctive(each) ? `(?<=:)${pattern}(?=@)` : pattern;
-      });
-    // A key has more lines than the one that was found.
-    if (value.includes('PRIVATE KEY')) return this.define(service, name, value);
-    return value
-      .split(new RegExp(`(${patterns.join('|')})`))
-      .map((part, i) => (i % 2 === 0 ? escaped(part) : this.define(service, `${name}_PASSWORD`, part)))
-      .join('');
+  #spellTemplate({ service, name, value, isSorted }: Setting, template: string, origin: Origin): Spelling {
+    const text = this.adopt(template, origin);
+    const isUnderstood = attempt(() => interpolateAsStack(template, (each) => origin.variables.get(each))) === value;
+    const isShown = [name, ...namesIn(template)].every((each) => isHarmless(shownBy(template), this.#declared, each));
+    // A stack would take the first brace for the end of a nested default.
+    if (isUnderstood && !/\$\{[^}]*\$/.test(text) && (isShown || !isSorted)) return { text };
+    const [, only] = /^\$\{(\w+):?-[^$}]*\}$/.exec(template) ?? [];
+    if (only !== undefined && text === template && this.#isAlways(only, template)) {
+      this.kept.set(only, value);
+      return { text: `\${${only}}`, change: 'private-value' };
+    }
+    const moved = this.define(service, name, value, shellTemplate(text));
+    return { text: `\${${moved}}`, change: isUnderstood ? 'private-value' : 'resolved-variable' };
   }
+
+  /** Whether a variable always has the same default, which can then become its value. */
+  #isAlways(name: string, template: string): boolean {
+    return !new RegExp(`\\$\\{?${name}\\b`).test(this.#source.replaceAll(template, ''));
+  }
+}
+
+/** Whether a value that no part of its text stands for has some of a variable in it, as a word of `${OPTIONS}` does. */
+function comesFromVariable(value: string, origin: Origin): boolean {
+  const text = origin.text!.replaceAll('$$', '');
+  if (partsOf(origin.text!).includes(escaped(value))) return false;
+  return (text.match(/\$\{[^}]*\}+|\$\w+/g) ?? []).some((reference) => {
+    const filled = underCompose(reference, origin) ?? origin.variables.get(namesIn(reference)[0] ?? '');
+    return filled ? value.includes(filled) || filled.includes(value) : false;
+  });
 }

@@ -1,6 +1,6 @@
 import { projectIn, relative, textIn } from '../convert/folder.ts';
 import { convert, type Conversion, type Folder, type Options, type Refusal } from '../convert/index.ts';
-import { namesIn } from '../convert/variables.ts';
+import { namesIn } from '../convert/templates.ts';
 import { say, text } from '../../../../i18n/text.ts';
 import { variablesIn } from '../env-file.ts';
 import { dataOf } from '../parse.ts';

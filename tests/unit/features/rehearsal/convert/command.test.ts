@@ -32,10 +32,13 @@ it('asks for a decision, replaces its own draft, and never what somebody has edi
   });
   expect(convert('--out', out, '--choose', 'images=ssh')).toMatchObject({
     status: 0,
-    stdout: expect.stringMatching(/the same.\nWrote the stack shop/) as string,
+    stdout: expect.stringMatching(/the same.*\nWrote the stack shop/) as string,
   });
   expect(statSync(join(out, 'variables.sh')).mode & 0o777).toBe(0o600);
-  const loaded = spawnSync('bash', ['-c', '. ./variables.sh; echo "$PASSWORD"'], { cwd: out, encoding: 'utf8' });
+  const loaded = spawnSync('bash', ['-c', '. ./variables.sh; echo "$STACK_ENV_PASSWORD"'], {
+    cwd: out,
+    encoding: 'utf8',
+  });
   expect(loaded.stdout).toBe("it's $5\n");
 
   appendFileSync(join(out, 'stack.yml'), '# mine\n');

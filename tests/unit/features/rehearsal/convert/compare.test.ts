@@ -2,7 +2,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Conversion } from '../../../../../src/features/rehearsal/model/convert/index.ts';
-import { converted, shop } from './project.ts';
+import { converted, shop, shopChoices } from './project.ts';
 
 const edited = (from: string | RegExp, to: string) => (conversion: Conversion) => ({
   ...conversion,
@@ -12,7 +12,7 @@ const edited = (from: string | RegExp, to: string) => (conversion: Conversion) =
 });
 
 describe('the comparison', () => {
-  const app = converted(shop);
+  const app = converted(shop, { choices: shopChoices });
 
   it('finds only listed differences after a conversion', async () => {
     const { verdict, differences } = await app.compare();
@@ -26,15 +26,16 @@ describe('the comparison', () => {
   });
 
   it.each([
-    ['environment: GREETING', '${GREETING}', `'"Hello, world"'`],
+    ['environment: GREETING', '${STACK_ENV_GREETING}', `'"Hello, world"'`],
     ['command: arguments', '- serve', '- debug'],
     ['user: ID', 'user: app', 'user: "0"'],
     ['files: /etc/nginx/nginx.conf', 'events {}', 'http {}'],
-    ['files: write /var/lib/postgresql', 'name: shop_data', 'name: stack_data'],
-    ['files: write /var/lib/postgresql', 'node.labels.shop.data == true', 'node.role == manager'],
+    ['files: data /var/lib/postgresql', 'name: shop_data', 'name: stack_data'],
+    ['files: data /var/lib/postgresql', 'node.labels.shop.data == true', 'node.role == manager'],
     ['names: shop-database', '- shop-database', '- database'],
-    ['ports: 5432/tcp', '\n  db:\n', '\n  db:\n    ports: ["5432:5432"]\n'],
-    ['ports: from proxy', '\n  proxy:\n', '\n  proxy:\n    networks: [default, back]\n'],
+    ['ports: 5433/tcp', '\n  db:\n', '\n  db:\n    ports: ["5433:5433"]\n'],
+    ['files: write /var/lib/postgresql', 'data:/var/lib/postgresql', 'data:/var/lib/postgresql:ro'],
+    ['ports: from proxy', /(?<=\n {2}proxy:[^]* networks:\n)/, '      back:\n'],
     ['bind source path does not exist', '\n  proxy:\n', '\n  proxy:\n    volumes: ["/srv/site:/site"]\n'],
     ['Additional property profiles', '\n  proxy:\n', '\n  proxy:\n    profiles: [a]\n'],
   ])('catches a planted fault: %s', async (found, from, to) => {
@@ -61,6 +62,51 @@ describe('the comparison', () => {
       verdict: 'incomplete',
       summary: { en: expect.stringMatching(/already allocated/) as string },
     });
+  });
+});
+
+describe('whatever a rule says about itself, the comparison notices', () => {
+  const socket = '/var/run/docker.sock:/var/run/docker.sock';
+  const traefik = `services:
+  proxy: { image: "traefik:v3.6", command: [--providers.docker], volumes: ["${socket}"] }
+  site:
+    image: a
+    expose: [80]
+    labels: [traefik.http.routers.site.rule=Path(/), traefik.http.routers.site.middlewares=zip@docker]`;
+
+  it.each([
+    ['files: keep /etc/app', 'services: { a: { image: a, volumes: [./etc:/etc/app] } }', /bind\n +source: .*/, 'tmpfs'],
+    [
+      'files: write /app.conf',
+      'services: { a: { image: a, volumes: [./etc/app.conf:/app.conf] } }',
+      /(?<=\n( +)target: .*)$/m,
+      '\n$1read_only: true',
+    ],
+    ['routes: site', traefik, '@swarm', '@docker'],
+    ['routes: site', traefik, /.*server.port.*/, ''],
+    [
+      'routes: container of b',
+      `services: { a: { image: a, volumes: ["${socket}"] }, b: { image: b } }`,
+      /data == true(?![^]*data == true)/,
+      'x',
+    ],
+    [
+      'names: api in its health check',
+      'services: { api: { image: a, healthcheck: { test: curl api } } }',
+      'hostname: api',
+      '',
+    ],
+    [
+      'ports: 80/tcp',
+      'services: { a: { image: a, ports: [{ target: 80, published: 80, mode: host }] } }',
+      'data == true',
+      'x',
+    ],
+  ])('a lost ability: %s', async (found, project, from, to) => {
+    const app = converted({ 'compose.yaml': project, 'etc/app.conf': 'port 80' });
+    expect((await app.compare()).summary.en).toContain('each container gets the same');
+    const { verdict, summary } = await app.compare(edited(from, to));
+    expect([verdict, summary.en]).toEqual(['fault', expect.stringContaining(found)]);
   });
 });
 
@@ -111,7 +157,9 @@ configs: { inline: { content: 'price: $$5' } }
     'src/main.py': 'print(1)',
     'site/start.sh': '#!/bin/sh',
   };
-  const decisions = converted(project).changes.flatMap(({ decision }) => decision ?? []);
+  const { changes } = converted(project);
+  const decisions = changes.flatMap(({ decision }) => decision ?? []);
+  expect(changes.filter(({ decision, explains }) => explains.length > 0 && (!decision || decision.chosen))).toEqual([]);
   for (const turn of [0, 1, 2]) {
     const choices = Object.fromEntries(decisions.map(({ id, choices: all }) => [id, all[turn % all.length]!.id]));
     expect((await converted(project, { choices }).compare()).summary.en).toContain('each container gets the same');

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { convert, folderOf } from '../../../../../src/features/rehearsal/model/convert/index.ts';
+import { convert, folderOf, isOpen } from '../../../../../src/features/rehearsal/model/convert/index.ts';
 import { changeWords } from '../../../../../src/features/rehearsal/model/convert/words/changes.ts';
 import published from '../../../repository/published-steps.json' with { type: 'json' };
-import { converted, shop } from './project.ts';
+import { converted, shop, shopChoices } from './project.ts';
 
 const pinned = { placement: { constraints: ['node.labels.shop.data == true'] } };
 
 describe('a converted project', () => {
-  const { stack, file, files, open, changes, published: shown, variables } = converted(shop);
+  const { stack, file, files, open, changes, published: shown, variables } = converted(shop, { choices: shopChoices });
   const { web, migrate, db, proxy } = stack.services;
 
   it('is ready, with its override and without its inactive profile', () => {
@@ -20,21 +20,23 @@ describe('a converted project', () => {
   it('keeps comments and variables, with the values that Compose gave them', () => {
     expect(file('stack.yml')).toMatch(/# The shop[^]*# one for each core/);
     expect(web?.['command']).toEqual(['serve', '--workers', '${WORKERS:-2}']);
-    expect(variables).toMatchObject({ WORKERS: '4', GREETING: 'Hello, world' });
+    expect(variables).toMatchObject({ WORKERS: '4', STACK_ENV_GREETING: 'Hello, world' });
   });
 
-  it('has passwords and keys only in private files, which Git ignores', () => {
+  it('has passwords and keys only in private files', () => {
     expect(shown).not.toMatch(/tr0ub4dor|the key of/);
     expect(files.filter(({ isPrivate }) => isPrivate).map(({ path }) => path)).toEqual([
+      'stack.yml',
       'variables.sh',
-      'secrets/proxy-site-key',
+      'configs/proxy-nginx-conf',
+      'configs/proxy-site-key',
     ]);
-    expect(file('.gitignore')).toMatch(/^\/variables.sh\n\/secrets\/\n/);
+    expect(file('stack.yml')).not.toContain('tr0ub4dor');
   });
 
-  it('leaves a loopback port unpublished, even behind a variable, and says where it was', () => {
+  it('asks about a loopback port, even behind a variable, and says where it was', () => {
     expect(db?.['ports']).toBeUndefined();
-    expect(changes.find(({ kind }) => kind === 'loopback-port')).toMatchObject({
+    expect(changes.find(({ kind }) => kind === 'bound-port')).toMatchObject({
       service: 'db',
       place: { file: 'compose.yaml', line: 26 },
     });
@@ -55,10 +57,9 @@ describe('a converted project', () => {
       'docker swarm init',
       'docker node update --label-add shop.data=true',
       '>> "${STACK_PROJECT}/.dockerignore"',
-      '--target app \\\n  --build-arg MODE=live',
+      '--target app \\\n  --build-arg MODE="${STACK_ENV_MODE}"',
       'docker push',
-      'docker secret create shop_proxy-site-key_v1',
-      'export STACK_IMAGE_DB=',
+      'export STACK_DIGEST_DB=',
       'pg_dumpall',
       'docker compose -p shop down',
       'docker stack deploy',
@@ -78,7 +79,10 @@ describe('a converted project', () => {
 
   it('is the same for files that were saved on Windows', () => {
     const saved = (text: string) => new TextEncoder().encode(`\uFEFF${text.replaceAll('\n', '\r\n')}`);
-    const other = converted({ ...shop, 'compose.yaml': saved(shop['compose.yaml']), '.env': saved(shop['.env']) });
+    const other = converted(
+      { ...shop, 'compose.yaml': saved(shop['compose.yaml']), '.env': saved(shop['.env']) },
+      { choices: shopChoices },
+    );
     expect([other.file('stack.yml'), other.variables]).toEqual([file('stack.yml'), variables]);
   });
 });
@@ -90,11 +94,10 @@ it("only excludes the result from a build's context if it's inside", () => {
 });
 
 it.each([
-  ['files:/app/mediafiles', 'start-first'],
-  ['./uploads:/app/public/uploads', 'start-first'],
-  ['files:/var/lib/mediawiki', 'stop-first'],
-  ['files:/app/uploads, ./data:/data', 'stop-first'],
-])('lets two tasks share uploads, but no other data: %s', (volumes, order) => {
+  ['files:/app/uploads', 'stop-first'],
+  ['./app.conf:/etc/app.conf', 'stop-first'],
+  ['"files:/app/uploads:ro"', 'start-first'],
+])('never lets two tasks write to one mount: %s', (volumes, order) => {
   const { stack, kinds } = converted(
     `services: { app: { build: ., ports: ["80:80"], volumes: [${volumes}] } }\nvolumes: { files: }`,
   );
@@ -109,7 +112,7 @@ it.each([
   ['v3.6', ', traefik.http.services.a.loadbalancer.sticky.cookie=true', {}],
 ])('has Traefik %s send requests to the VIP, unless sessions are sticky: %j', (version, sticky, expected) => {
   const { stack } = converted(`services:
-  proxy: { image: "traefik:${version}", command: [--providers.docker] }
+  proxy: { image: "traefik:${version}", command: [--providers.docker], volumes: ["/var/run/docker.sock:/var/run/docker.sock"] }
   app: { build: ., expose: [80], labels: [traefik.enable=true${sticky}] }`);
   const labels = Object.entries(stack.services['app']!.deploy['labels'] as object);
   expect(Object.fromEntries(labels.filter(([key]) => key.endsWith('lbswarm')))).toEqual(expected);
@@ -120,13 +123,17 @@ it("doesn't upgrade an app with data during the move", () => {
     Object.values(converted(`services: { app: { image: "wger/server:latest" }${more} }`).stack.services).map(
       ({ image }) => image,
     );
-  expect(images(', db: { image: "postgres:16" }')).toEqual(['${STACK_IMAGE_APP:-wger/server:latest}', 'postgres:16']);
+  expect(images(', db: { image: "postgres:16" }')).toEqual([
+    'wger/server:latest${STACK_DIGEST_APP:-}',
+    'postgres:16${STACK_DIGEST_DB:-}',
+  ]);
   expect(images('')).toEqual(['wger/server:latest']);
 });
 
 it('keeps comments with their labels, and drops those of a list that was replaced', () => {
-  const { file } = converted({
-    'compose.yaml': `services:
+  const { file } = converted(
+    {
+      'compose.yaml': `services:
   app:
     image: a:1
     command:
@@ -135,8 +142,10 @@ it('keeps comments with their labels, and drops those of a list that was replace
     labels:
       # Public
       - traefik.enable=true`,
-    'compose.override.yaml': 'services: { app: { command: [--quiet] } }',
-  });
+      'compose.override.yaml': 'services: { app: { command: [--quiet] } }',
+    },
+    { choices: { traefik: 'swarm-provider' } },
+  );
   expect(file('stack.yml')).toMatch(/# Public\n +traefik.enable/);
   expect(file('stack.yml')).not.toContain('Debugging');
 });
@@ -147,7 +156,7 @@ it('takes a registry with a slash at its end', () => {
 
 it('gives a database without a volume one, and copies its data there', () => {
   const { stack, file } = converted('services: { db: { image: "mysql:8" } }');
-  expect(stack.services['db']).toMatchObject({ image: 'mysql:8', volumes: ['db-var-lib-mysql:/var/lib/mysql'] });
+  expect(stack.services['db']).toMatchObject({ volumes: ['db-var-lib-mysql:/var/lib/mysql'] });
   expect(file('DEPLOY.md')).toMatch(/compose -p shop stop &&\n\(set -o pipefail &&\ndocker cp .*:\/var\/lib\/mysql/);
 });
 
@@ -169,22 +178,47 @@ it.each([
 
 describe('a decision of the owner', () => {
   it.each([
-    ['mounted source code', 'build: ., volumes: [".:/app"]', 'app.mount./app', ['image', 'node', 'copy']],
-    ['a device', 'image: a, devices: [/dev/ttyUSB0]', 'app.unsupported', ['without', 'outside']],
-    [
-      'a port on one address',
-      'image: a, ports: ["10.0.0.5:80:80"]',
-      'app.port.10.0.0.5:80',
-      ['unpublished', 'published'],
-    ],
-    ['a Windows path', String.raw`image: a, volumes: ['C:\data:/data']`, 'app.mount./data', ['volume', 'unmounted']],
-  ])('is open for %s, and Docker refuses the file until it is made', (_, service, id, choices) => {
-    const project = `services: { app: { ${service} } }`;
+    ['a device', 'devices: [/dev/ttyUSB0]', 'unsupported', ['without', 'outside']],
+    ['a port on one address', 'ports: ["10.0.0.5:${PORT}:80"]', 'private-ports', ['unpublished', 'host', 'published']],
+    ['a loopback port', 'ports: ["127.0.0.1:${PORT}:80"]', 'private-ports', ['unpublished', 'host', 'published']],
+    ['a Windows path', String.raw`volumes: ['C:\data:/data']`, 'windows-paths', ['volume', 'unmounted']],
+    ['a file without a mount', 'environment: [URL=sqlite:////app/db/a.db]', 'loose-folders', ['volume', 'disposable']],
+    ['a relative one', 'environment: [DB=./app.sqlite]', 'loose-files', ['disposable']],
+    ['a shared network', 'networks: [edge]', 'external-networks', ['overlay']],
+  ])('is asked once for %s, and Docker refuses the file until it is made', (_, settings, id, choices) => {
+    const service = (port: string): string => `{ image: a, ${settings.replace('${PORT}', port)} }`;
+    const project = `services: { app: ${service('80')}, other: ${service('81')} }\nnetworks: { edge: { external: true } }`;
     const { open, stack } = converted(project);
     expect(open.map((each) => [each.id, each.choices.map((choice) => choice.id)])).toEqual([[id, choices]]);
     expect(stack).toHaveProperty('open-decisions');
     for (const choice of choices)
       expect(converted(project, { choices: { [id]: choice } }).stack).not.toHaveProperty('open-decisions');
+  });
+
+  it('can differ for one of the services', () => {
+    const project = 'services: { a: { build: ., volumes: [".:/app"] }, b: { build: ., volumes: [".:/app"] } }';
+    const { stack } = converted(project, { choices: { 'code./': 'image', 'b.mount./app': 'node' } });
+    expect([stack.services['a']?.['volumes'], stack.services['b']?.['volumes']]).toMatchObject([
+      undefined,
+      [{ target: '/app' }],
+    ]);
+  });
+
+  it("doesn't open a database together with the app", () => {
+    const { open } = converted(`services:
+  app: { image: a, ports: ["127.0.0.1:80:80"] }
+  store: { image: postgres, ports: ["127.0.0.1:5432:5432"] }`);
+    expect(open.map(({ id }) => id)).toEqual(['private-ports', 'database-ports']);
+  });
+
+  it("isn't needed to drop what only restrains a container", () => {
+    const { open, changes } = converted(
+      'services: { a: { image: a, security_opt: ["no-new-privileges:true"], cpu_shares: 5 } }',
+    );
+    expect([open, changes[0]?.what.en]).toEqual([
+      [],
+      expect.stringMatching(/cpu_shares, security_opt|security_opt, cpu_shares/),
+    ]);
   });
 
   it('refuses a choice that it does not offer', () => {
@@ -208,19 +242,40 @@ it('links every change to a step that exists', () => {
 });
 
 it.each([
-  ['# requirepass foobared\n# requirepass is not compatible with aclfile\nport 6379', 'configs'],
-  [';password = changeme\n// url: postgres://user:your_password@host/db\nport = 80', 'configs'],
-  ['# requirepass foobared\nrequirepass foobared', 'secrets'],
-  ['# requirepass sunshine\nport 6379', 'secrets'],
-  ['# password: Zx9-horse-42 until March\nport: 80', 'secrets'],
-  ['# password = changeme, was tr0ub4dor-3', 'secrets'],
-])('tells a commented-out example from a password: %j', (settings, kind) => {
-  const { files } = converted({
-    'compose.yaml':
-      'services: { a: { image: "a:1", environment: [TOKEN=tr0ub4dor-3], volumes: ["./a.conf:/etc/a.conf"] } }',
-    'a.conf': settings,
+  ['./etc:/etc/app', '', 'bind'],
+  ['./etc/app.conf:/etc/app.conf', '', 'bind'],
+  ['./etc:/etc/app:ro', '', 'config'],
+  ['./etc/app.conf:/etc/app.conf:ro', '', 'config'],
+  ['./etc:/etc/app:ro', './etc/new:/new', 'bind'],
+  ['./etc/app.conf:/etc/app.conf:ro', './etc:/etc/writer', 'bind'],
+])('only copies what nobody can write to: %s beside %j', (mount, other, kind) => {
+  const { stack } = converted({
+    'compose.yaml': `services: { app: { image: a, volumes: ["${mount}"] }, other: { image: b, volumes: [${other}] } }`,
+    'etc/app.conf': 'port 80',
   });
-  expect(files.map(({ path }) => path)).toContain(`${kind}/a-conf`);
+  const expected =
+    kind === 'bind' ? { volumes: [{ type: 'bind' }], deploy: pinned } : { configs: [{ source: 'etc-app-conf' }] };
+  expect(stack.services['app']).toMatchObject(expected);
+});
+
+it.each([
+  ['a reference in a variable', '', 'traefik.http.routers.a.middlewares=${GUARD}'],
+  ['a file that it may mount', ', --providers.file.directory=/rules', 'traefik.enable=true'],
+  ['routes without labels', ', --providers.docker.defaultRule=x', 'traefik.enable=true'],
+])("asks before it changes Traefik's provider, given %s", (_, flags, label) => {
+  const { open } = converted(
+    `services:
+  proxy: { image: traefik, command: [--providers.docker${flags}], volumes: ["/var/run/docker.sock:/var/run/docker.sock"] }
+  app: { image: a, expose: [80], labels: ["${label}"] }`,
+    { variables: { GUARD: 'guard@docker' } },
+  );
+  expect(open.map(({ id }) => id)).toEqual(['traefik']);
+});
+
+it('starts the list with open decisions, and ends it with the routine', () => {
+  const { changes } = converted(shop);
+  const urgency = changes.map((change) => (isOpen(change) ? 'o' : change.needsAttention ? 'a' : 'r'));
+  expect(urgency.join('')).toMatch(/^oa{2,5}r{10,}$/);
 });
 
 it("doesn't put unnamed data into a volume that happens to have its name", () => {

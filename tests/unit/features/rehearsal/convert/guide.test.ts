@@ -47,11 +47,11 @@ it("leaves the app running if there's nothing to restore, or no database to rest
 
 it("keeps the release and the database's version when a newer result is unpacked over it", () => {
   using at = server(shop);
-  at.run('STACK_IMAGE_DB', 'echo postgres@sha256:16');
+  at.run('STACK_DIGEST_DB', 'echo postgres@sha256:16');
   at.run('date +');
   at.unpack();
-  expect([at.variable('STACK_IMAGE_DB'), at.variable('STACK_RELEASE')]).toEqual([
-    'postgres@sha256:16',
+  expect([at.variable('STACK_DIGEST_DB'), at.variable('STACK_RELEASE')]).toEqual([
+    '@sha256:16',
     expect.stringMatching(/^\d{8}-\d{6}$/),
   ]);
   at.run('cp previous-release.txt');
@@ -147,7 +147,15 @@ it('numbers only the steps that have something to do', () => {
 it.each([{}, moved])("goes back to Compose with the stack's data and versions: %j", (options) => {
   const { file } = converted(withData, options);
   expect(parse(file('kept.yml'))).toEqual({
-    services: { cache: { volumes: ['cache-data:/data'] }, db: { image: '${STACK_IMAGE_DB:-postgres}' } },
+    services: {
+      app: { image: 'app:1${STACK_DIGEST_APP:-}', hostname: '${STACK_HOSTNAME_APP}' },
+      cache: {
+        image: 'redis:7${STACK_DIGEST_CACHE:-}',
+        hostname: '${STACK_HOSTNAME_CACHE}',
+        volumes: ['cache-data:/data'],
+      },
+      db: { image: 'postgres${STACK_DIGEST_DB:-}', hostname: '${STACK_HOSTNAME_DB}' },
+    },
     volumes: { 'cache-data': { name: 'shop_cache-data' } },
   });
   using at = server(withData, options);

@@ -85,3 +85,5 @@ volumes: { data: }
   'proxy/nginx.conf': 'events {}\n',
   'proxy/site.key': 'the key of the site\n',
 };
+
+export const shopChoices = { 'database-ports': 'unpublished' };

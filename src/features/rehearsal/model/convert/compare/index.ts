@@ -1,18 +1,29 @@
 import { say, type Text } from '../../../../../i18n/text.ts';
 import type { EngineChoice } from '../../../../../lab/port.ts';
 import type { ComposeProject } from '../../../../../lab/rules/compose-project.ts';
+import type { Fact, Questions } from '../../../../../lab/stand-ins/facts.ts';
 import { StandInServers } from '../../../../../lab/stand-ins/servers.ts';
 import { withoutSecrets } from '../../../../../sharing/secrets/index.ts';
 import { quoted } from '../../../../../shell/shell-word.ts';
+import { namesOf } from '../declared.ts';
 import { projectIn, textIn, unknownHome } from '../folder.ts';
 import type { Conversion, Folder, Options } from '../types.ts';
 import { comparisonWords as words } from '../words/comparison.ts';
 import { differencesOf, type Difference } from './differences.ts';
-import { composeFile, filePaths, isStarted, onLinux, resourceVariables, writeProject } from './under-compose.ts';
+import { withRoutes } from './routes.ts';
+import {
+  composeFile,
+  filePaths,
+  isStarted,
+  mayHaveData,
+  onLinux,
+  resourceVariables,
+  writeProject,
+} from './under-compose.ts';
 import { stackFolder, writeStack } from './under-swarm.ts';
 
 export interface Comparison {
-  /** `same`: the list explains every difference. `incomplete`: one side didn't run. `edited` and `loses-data`: the owner's edits make a difference. `fault`: our bug. */
+  /** `same`: nothing is lost but by the owner's choice. `incomplete`: one side didn't run. `edited` and `loses-data`: the owner's edits make a difference. `fault`: our bug. */
   readonly verdict: 'same' | 'incomplete' | 'edited' | 'loses-data' | 'fault';
   readonly summary: Text;
   readonly differences: readonly Difference[];
@@ -22,15 +33,12 @@ export interface Comparison {
 const MOST_SERVICES = 100;
 
 /** Every name that the project gives to a container or an address. */
-const namesIn = ({ name: project, services }: ComposeProject): string[] => [
+const namesIn = (project: ComposeProject): string[] => [
   ...new Set(
-    Object.entries(services).flatMap(([name, spec]) => [
-      name,
-      spec.container_name ?? `${project}-${name}-1`,
-      ...(spec.hostname ? [spec.hostname] : []),
-      ...Object.values(spec.networks ?? {}).flatMap((each) => each?.aliases ?? []),
-      ...(spec.links ?? []).map((link) => link.replace(/.*:/, '')),
-      ...(spec.extra_hosts ?? []).map((line) => line.replace(/=.*/, '')),
+    Object.entries(project.services).flatMap(([name, { links = [], extra_hosts: hosts = [] }]) => [
+      ...namesOf(project, name),
+      ...links.map((link) => link.replace(/.*:/, '')),
+      ...hosts.map((line) => line.replace(/=.*/, '')),
     ]),
   ),
 ];
@@ -72,19 +80,29 @@ export async function compare(
   const { project } = read;
   if (Object.keys(project.services).length > MOST_SERVICES)
     return failed('incomplete', words.tooLarge, `${MOST_SERVICES}`);
-  const servers = new StandInServers(engine, accountsIn(project));
-  const names = namesIn(project);
+  const servers = new StandInServers(engine, accountsIn(project), namesIn(project));
   const paths = (service: string): string[] => filePaths(folder, read, project.services[service] ?? {});
   const started = Object.keys(project.services).filter((name) => isStarted(project.services[name]!));
   const resources = resourceVariables(read);
+  const examine = async (serviceOf: Questions['serviceOf'], replace: string): Promise<Map<string, Fact[]>> => {
+    const containers = servers.surroundings({ serviceOf, paths });
+    return withRoutes(await servers.facts({ serviceOf, paths }, replace), containers, project);
+  };
 
   writeProject(servers, folder, read);
   const compose = `docker compose -f ${composeFile}`;
   const refusal = await servers.run(withVariables(resources, ['systemctl stop ssh', `${compose} up -d`]));
   if (refusal !== undefined) return failed('incomplete', words.incomplete, refusal);
-  servers.markData();
-  const before = servers.facts({ names, paths, serviceOf: (labels) => labels['com.docker.compose.service'] ?? '' });
+  servers.markData((source, isWritable) => mayHaveData(folder, read, source, isWritable));
+  const before = await examine(
+    (labels) => labels['com.docker.compose.service'] ?? '',
+    withVariables(resources, [`${compose} up -d --force-recreate`]),
+  );
   await servers.run(`${compose} down`);
+  for (const { name, service, target } of conversion.copies) {
+    const data = before.get(service)?.find(({ subject }) => subject === `data ${target.replace(/(?<=.)\/+$/, '')}`);
+    if (data) await servers.copyData(name, data.value);
+  }
 
   const inStack = new Map(Object.entries(conversion.services).map(([old, now]) => [`${conversion.name}_${now}`, old]));
   const variables = {
@@ -98,9 +116,10 @@ export async function compare(
   const error = inStack.size > 0 ? await servers.run(withVariables(variables, commands)) : undefined;
   if (error !== undefined) return refused(error);
   await servers.awaitContainers(started.filter((name) => Object.hasOwn(conversion.services, name)).length);
-  const serviceOf = (labels: Readonly<Record<string, string>>): string =>
-    inStack.get(labels['com.docker.swarm.service.name'] ?? '') ?? '';
-  const after = servers.facts({ names, paths, serviceOf });
+  const after = await examine(
+    (labels) => inStack.get(labels['com.docker.swarm.service.name'] ?? '') ?? '',
+    [...inStack.keys()].map((service) => `docker service update -d --force --no-resolve-image ${service}`).join('\n'),
+  );
   for (const [service, name] of inStack)
     if (before.has(name) && !after.has(name) && !isEdited)
       return refused(`${name}: ${servers.errorOf(service) ?? 'no task'}`);
@@ -111,13 +130,12 @@ export async function compare(
     isListed || (isEdited && subject === 'health check') ? [] : `${service} (${aspect}: ${subject})`,
   );
   if (unlisted.length === 0) return { verdict: 'same', summary: words.same, differences };
-  const emptied = differences.flatMap(({ service, subject, isListed }) =>
-    !isListed &&
-    subject.startsWith('write ') &&
-    [...(before.get(service)?.values() ?? [])].some((fact) => fact.subject === subject)
-      ? `${service} (${subject.slice('write '.length)})`
+  const lost = differences.flatMap(({ service, aspect, subject, isListed }) =>
+    !isListed && aspect === 'files' && /^(data|keep) /.test(subject)
+      ? `${service} (${subject.replace(/^\w+ /, '')})`
       : [],
   );
+  const emptied = [...new Set(lost)];
   if (isEdited && emptied.length > 0)
     return { verdict: 'loses-data', summary: say(words.losesData, { names: emptied.join(', ') }), differences };
   const verdict = isEdited ? 'edited' : 'fault';

@@ -8,8 +8,9 @@ import {
 } from '../../../../../lab/rules/compose-project.ts';
 import { standInImage, type StandInServers } from '../../../../../lab/stand-ins/servers.ts';
 import { filesBelow, isInProject } from '../folder.ts';
-import { MOST_FILES } from '../rules/binds.ts';
+import { MOST_FILES, onEveryNode } from '../rules/binds.ts';
 import { fitsSwarm, isExecutable } from '../rules/payloads.ts';
+import { isOnNetwork } from '../rules/volumes.ts';
 import type { Folder } from '../types.ts';
 
 /* The project as it runs today, without what needs the owner's images, hardware and plugins. */
@@ -22,6 +23,7 @@ export const madeUp = { path: '/made-up', content: 'made up' };
 const compared = [
   ...(['command', 'entrypoint', 'working_dir', 'healthcheck', 'environment', 'tty', 'user', 'group_add'] as const),
   ...(['read_only', 'tmpfs', 'secrets', 'configs', 'hostname', 'container_name', 'links', 'extra_hosts'] as const),
+  'labels' as const,
 ];
 
 const mapValues = <A, B>(map: Readonly<Record<string, A>>, change: (value: A) => B): Record<string, B> =>
@@ -91,6 +93,15 @@ export function writeProject(servers: StandInServers, folder: Folder, read: Reso
     if (type === 'bind' && isInProject(folder, read, source)) copy(source);
     else if (type === 'bind') servers.provide(onLinux(source));
   servers.write(composeFile, printProject(reduced(read.project, servers.address), 'json'));
+}
+
+/** Whether a mount may have data besides the files that `writeProject` has copied, which other nodes can't get. */
+export function mayHaveData(folder: Folder, read: ResolvedProject, source: string, isWritable: boolean): boolean {
+  const volume = Object.values(read.project.volumes).find(({ name }) => name === source);
+  if (volume) return !isOnNetwork(volume);
+  if (isWritable) return true;
+  if (!isInProject(folder, read, source)) return !onEveryNode.test(source);
+  return !filesBelow(folder, source, MOST_FILES)?.length;
 }
 
 /** The variables that secrets and configs are made from. */

@@ -36,6 +36,7 @@ function reduced(text: string, { name, services }: Conversion, project: ComposeP
     if (document.hasIn([...at, 'healthcheck', 'test'])) document.setIn([...at, 'healthcheck', 'interval'], '1s');
     replace([...at, 'healthcheck', 'start_interval'], '1s');
     remove(...at, 'logging');
+    remove(...at, 'deploy', 'update_config', 'delay');
     remove(...at, 'deploy', 'resources', 'reservations');
   }
   for (const volume of keysOf(document, 'volumes'))

@@ -158,11 +158,13 @@ export function dataCommands(plan: Plan, isRemote: boolean) {
   const copied = moved.filter((store) => !isUncopyable(plan, store));
   return {
     ...backupCommands(plan, old),
-    versions: [...plan.work.versions].flatMap(([variable, { service }]) =>
+    versions: [...plan.work.versions].flatMap(([variable, { service, key }]) =>
       chain([
-        `image=$(${old.docker} inspect --format '{{.Image}}' ${old.container(service)})`,
-        `image=$(${old.docker} image inspect --format '{{index .RepoDigests 0}}' "$image")`,
-        `echo "export ${variable}=$image" >> versions.sh`,
+        `value=$(${old.docker} inspect --format '{{.${key === 'image' ? 'Image' : 'Config.Hostname'}}}' ${old.container(service)})`,
+        ...(key === 'image'
+          ? [`value=$(${old.docker} image inspect --format '{{index .RepoDigests 0}}' "$value")`, 'value=@${value#*@}']
+          : []),
+        `echo "export ${variable}=$value" >> versions.sh`,
       ]),
     ),
     checks: stores.flatMap((store) =>

@@ -1,7 +1,7 @@
 import { stringify } from 'yaml';
 import { append, mapAt, type Fields, type Plan } from '../plan.ts';
 import { networkName } from '../rules/networks.ts';
-import { escaped } from '../variables.ts';
+import { escaped } from '../templates.ts';
 
 /* Override files, for what runs under Compose after the move. */
 
@@ -21,7 +21,7 @@ export function outsideFile(plan: Plan): string {
  */
 export function keptFile({ work }: Plan): string | undefined {
   const content: Fields = {};
-  for (const { service, image } of work.versions.values()) mapAt(content, 'services', service)['image'] = image;
+  for (const { service, key, text } of work.versions.values()) mapAt(content, 'services', service)[key] = text;
   for (const store of work.stores.values()) {
     if (store.kind !== 'unnamed') continue;
     append(mapAt(content, 'services', store.service), 'volumes', `${store.key}:${escaped(store.target)}`);

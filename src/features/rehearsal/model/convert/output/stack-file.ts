@@ -1,6 +1,5 @@
 import { Document, isMap, isNode, isScalar, isSeq, Scalar, visit, type Node } from 'yaml';
 import type { Path } from '../../../../../lab/rules/compose-project.ts';
-import { withoutSecrets } from '../../../../../sharing/secrets/index.ts';
 import { append, mapAt, type Draft, type Fields, type Plan } from '../plan.ts';
 import { keyOf, type Written } from '../sources.ts';
 import type { Decision } from '../types.ts';
@@ -39,11 +38,8 @@ function movedPath(plan: Plan, document: Document, path: Path): Path {
 /** Puts each comment where its setting went, or else above the nearest key that is left. */
 function addComments(plan: Plan, document: Document): void {
   const paths = projectPaths(plan);
-  const { passwords } = plan.variables;
-  const clean = (comment: string): string =>
-    passwords.reduce((rest, each) => rest.replaceAll(each, '•••'), withoutSecrets(comment));
   const add = (node: Pick<Node, 'commentBefore'>, comment: string): void => {
-    if (comment) node.commentBefore = [node.commentBefore, clean(comment)].filter(Boolean).join('\n');
+    if (comment) node.commentBefore = [node.commentBefore, comment].filter(Boolean).join('\n');
   };
   for (const written of new Set(plan.sources.values())) {
     if (!written.above && !written.beside) continue;
@@ -71,7 +67,7 @@ function addComments(plan: Plan, document: Document): void {
     add(head, written.above);
     const isInline =
       isExact && isScalar(node) && !node.comment && node.value !== null && !written.beside.includes('\n');
-    if (isInline && written.beside) (node as Scalar).comment = clean(written.beside);
+    if (isInline && written.beside) (node as Scalar).comment = written.beside;
     else add(head, written.beside);
   }
 }

@@ -1,12 +1,10 @@
 import { absolute, type Build, type Path } from '../../../../../lab/rules/compose-project.ts';
 import { isWithin, repositoryOf } from '../../../../../lab/rules/workloads.ts';
-import { shellWord } from '../../../../../shell/shell-word.ts';
+import { quoted, shellWord } from '../../../../../shell/shell-word.ts';
 import { relative } from '../folder.ts';
 import { shellPath } from '../output/shell.ts';
-import { holdsSecret } from '../passwords.ts';
-import { swarmName, type Draft, type Plan } from '../plan.ts';
-import { escaped } from '../variables.ts';
-import { databaseOf } from './databases.ts';
+import { swarmName, versionVariable, type Draft, type Plan } from '../plan.ts';
+import { escaped, namesIn, shellTemplate } from '../templates.ts';
 import { fates, keysWith } from './fates.ts';
 
 /* Images. A stack builds none, so each `build` becomes a command, and an image whose tag names the release. */
@@ -34,21 +32,24 @@ function buildWords(plan: Plan, service: string, build: Build): string[] {
   const { project } = plan.read;
   const at: Path = ['services', service, 'build'];
   const place = (path: string): string => (path.startsWith('/') ? shellPath(plan, path) : word(['context'], '', path));
-  /** A word whose variables the shell fills in, so that no password is in the command. */
-  const word = (path: Path, prefix: string, value: string): string => {
-    const text = plan.text([...at, ...path], value);
-    if (text === escaped(value) && !value.includes('\n')) return shellWord(prefix + value);
-    const isPlain = /^([\w./:@=,+-]|\$\{\w+(:?-[\w./:-]*)?\})*$/.test(text);
-    return `${prefix && shellWord(prefix)}"${isPlain ? text : plan.variables.define(service, String(path.at(-1)), value)}"`;
+  /** A word whose variables the shell fills in, so that nothing private is in the command. */
+  const word = (path: Path, prefix: string, value: string, isSorted = true): string => {
+    const text = plan.text([...at, ...path], value, { isSorted });
+    if (text === escaped(value)) return shellWord(prefix + value);
+    const filled = shellTemplate(text) ?? `"\${${plan.variables.define(service, String(path.at(-1)), value)}}"`;
+    return (prefix && shellWord(prefix)) + filled;
   };
   const each = (flag: string, values: readonly (string | undefined)[] = []): string[] =>
     values.flatMap((value) => (value ? `--${flag} ${shellWord(value)}` : []));
+  // A cache's address may have its keys.
+  const caches = (key: 'cache_from' | 'cache_to'): string[] =>
+    (build[key] ?? []).map((value, i) => `--${key.replace('_', '-')} ${word([key, i], '', value)}`);
   const pairs = (flag: string, key: 'args' | 'labels'): string[] =>
     Object.entries(build[key] ?? {}).map(([name, value]) => `--${flag} ${word([key, name], `${name}=`, value)}`);
   let { dockerfile = 'Dockerfile' } = build;
   if (build.dockerfile_inline) {
     const [path, content] = [`build/${swarmName(service)}.Dockerfile`, build.dockerfile_inline];
-    plan.files.push({ path, content, isPrivate: holdsSecret('Dockerfile', content, plan.variables.passwords) });
+    plan.files.push({ path, content, isPrivate: true });
     dockerfile = path;
   } else if (dockerfile === 'Dockerfile') dockerfile = '';
   else
@@ -59,7 +60,7 @@ function buildWords(plan: Plan, service: string, build: Build): string[] {
     const { file, environment = '' } = project.secrets[source] ?? {};
     if (file !== undefined) return `--secret ${shellWord(`id=${target},src=`)}${shellPath(plan, file)}`;
     const variable = plan.variables.define(service, environment, plan.read.variables.get(environment) ?? '');
-    return `--secret ${shellWord(`id=${target},env=${variable.slice(2, -1)}`)}`;
+    return `--secret ${shellWord(`id=${target},env=${variable}`)}`;
   });
   const contexts = Object.entries(build.additional_contexts ?? {}).map(([name, context]) => {
     const other = /^service:(.*)/.exec(context)?.[1];
@@ -70,7 +71,7 @@ function buildWords(plan: Plan, service: string, build: Build): string[] {
   );
   return [
     ...(dockerfile ? [`--file ${dockerfile}`] : []),
-    ...(build.target ? [`--target ${word(['target'], '', build.target)}`] : []),
+    ...(build.target ? [`--target ${word(['target'], '', build.target, false)}`] : []),
     ...pairs('build-arg', 'args'),
     ...pairs('label', 'labels'),
     ...secrets,
@@ -79,8 +80,8 @@ function buildWords(plan: Plan, service: string, build: Build): string[] {
       ([id, file]) => `--ssh ${file ? shellWord(`${id}=`) + place(file) : shellWord(id)}`,
     ),
     ...each('platform', [build.platforms?.join(',') ?? project.services[service]?.platform]),
-    ...each('cache-from', build.cache_from),
-    ...each('cache-to', build.cache_to),
+    ...caches('cache_from'),
+    ...caches('cache_to'),
     ...each('no-cache-filter', build.no_cache_filter),
     ...each('add-host', build.extra_hosts),
     ...each('allow', [...(build.entitlements ?? []), build.privileged ? 'security.insecure' : '']),
@@ -124,41 +125,46 @@ function builderOf({ read: { project } }: Plan, service: string): string | undef
 
 const architectures: Readonly<Record<string, string>> = { amd64: 'x86_64', x86_64: 'x86_64', arm64: 'aarch64' };
 
-/** Swarm pulls a tag anew, and a newer version may not open the app's data, or may migrate it for good. */
-function pinnedImage(plan: Plan, service: string): string | undefined {
-  const spec = plan.read.project.services[service] ?? {};
-  const { image } = spec;
-  const reachesData =
-    spec.volumes?.some(({ type }) => type === 'volume') || Object.values(plan.read.project.services).some(databaseOf);
-  if (!image || !reachesData || /@|:[^:/]*\d[^:/]*$/.test(image.replace(/alpine[\d.]+/, ''))) return undefined;
-  const variable = `STACK_IMAGE_${service.replace(/\W/g, '_').toUpperCase()}`;
-  const pinned = `\${${variable}:-${image}}`;
-  plan.work.versions.set(variable, { service, image: pinned });
-  plan.note('image-version', ['services', service, 'image'], { values: { image } });
-  return pinned;
+/**
+ * Swarm pulls a tag anew, and a newer version may not open the app's data, or may migrate it for good. Any service may
+ * reach that data, and any tag may have moved, so all the images of an app with data stay those that run today.
+ */
+export function holdImages(plan: Plan): void {
+  const { work, drafts } = plan;
+  if (![...drafts.values()].some(({ hasData }) => hasData) && work.outside.size === 0) return;
+  for (const [service, { image }] of Object.entries(plan.read.project.services)) {
+    if (!image || image.includes('@') || builderOf(plan, service) !== undefined) continue;
+    const at = ['services', service, 'image'];
+    const [variable, written] = [versionVariable(plan, 'DIGEST', service), plan.text(at, image)];
+    const text = `${written}\${${variable}:-}`;
+    const draft = drafts.get(service);
+    if (draft) draft.out['image'] = text;
+    const conditions = [
+      ...(draft ? [`grep -qF -- ${quoted(text)} stack.yml`] : []),
+      ...(namesIn(written).length > 0 ? [`[ ${shellTemplate(written) ?? "''"} = ${quoted(image)} ]`] : []),
+    ];
+    work.versions.set(variable, { service, key: 'image', text, fallback: '', holdsIf: conditions.join(' && ') });
+    plan.gather('image-version', [], service);
+  }
 }
 
 /** Compose builds or pulls the image of a service that stays with it. */
 export function keepImageOutside(plan: Plan, service: string): void {
   const { build } = plan.read.project.services[service] ?? {};
   if (build) keepOutOf(plan, build);
-  else if (builderOf(plan, service) === undefined) pinnedImage(plan, service);
 }
 
 export function convertImage(plan: Plan, draft: Draft): void {
   const { name, spec, path, out, constraints } = draft;
   const builder = builderOf(plan, name);
-  out['image'] =
-    builder === undefined
-      ? (pinnedImage(plan, name) ?? plan.text([...path, 'image'], spec.image ?? ''))
-      : addBuild(plan, builder);
+  out['image'] = builder === undefined ? plan.text([...path, 'image'], spec.image ?? '') : addBuild(plan, builder);
   if (builder !== undefined)
-    plan.note('build', [...path, spec.build ? 'build' : 'image'], { values: { image: String(out['image']) } });
+    plan.note('build', [...path, spec.build ? 'build' : 'image'], { image: String(out['image']) });
   for (const key of keysWith('dropped', fates.build, spec.build))
     plan.gather('dropped', [...path, 'build', key], `build.${key}`);
   if (!spec.platform) return;
   const architecture = spec.platform.split('/').flatMap((part) => architectures[part] ?? [])[0];
   if (!architecture) return plan.gather('dropped', [...path, 'platform'], 'platform');
   constraints.add(`node.platform.arch == ${architecture}`);
-  plan.note('platform', [...path, 'platform'], { values: { name: architecture } });
+  plan.note('platform', [...path, 'platform'], { name: architecture });
 }

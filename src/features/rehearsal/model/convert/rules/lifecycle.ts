@@ -39,7 +39,7 @@ function restarts(plan: Plan, draft: Draft): void {
   const own = copied(plan, [...path, 'deploy', 'restart_policy'], spec.deploy?.restart_policy ?? {}) as object;
   const waits = Object.keys(spec.depends_on ?? {});
   const at = [...path, 'restart'];
-  if (waits.length > 0) plan.note('depends-on', [...path, 'depends_on'], { values: { names: waits.join(', ') } });
+  if (waits.length > 0) plan.note('depends-on', [...path, 'depends_on'], { names: waits.join(', ') });
   if (draft.isJob) {
     deploy['mode'] = spec.deploy?.mode?.startsWith('global') ? 'global-job' : 'replicated-job';
     const retries = waits.length > 0 ? JOB_ATTEMPTS : attempts;
@@ -67,7 +67,7 @@ function restarts(plan: Plan, draft: Draft): void {
 function updates(plan: Plan, draft: Draft): void {
   const { name, spec, path, out, deploy } = draft;
   const { update_config: update, rollback_config: rollback, placement, mode } = spec.deploy ?? {};
-  if (draft.needsOneWriter) {
+  if (draft.hasData) {
     mapAt(deploy, 'update_config')['order'] = 'stop-first';
     if (rollback?.order) mapAt(deploy, 'rollback_config')['order'] = 'stop-first';
     plan.note('stop-first', path);

@@ -1,7 +1,7 @@
 import type { Service } from '../../../../../lab/rules/compose-project.ts';
-import { textIn } from '../folder.ts';
+import { namesOf } from '../declared.ts';
 import { mapAt, swarmName, type Draft, type Fields, type Plan } from '../plan.ts';
-import { escaped } from '../variables.ts';
+import { escaped } from '../templates.ts';
 import { fates, keysWith } from './fates.ts';
 import { copied } from './settings.ts';
 
@@ -38,7 +38,13 @@ function declare(plan: Plan, key: string): void {
   if (network?.external && network.name !== 'bridge') {
     out['external'] = true;
     plan.work.networks.push(name);
-    plan.note('external-network', at, { values: { name } });
+    const question = {
+      id: `network.${name}`,
+      group: 'external-networks',
+      choices: ['overlay'] as const,
+      values: { name },
+    };
+    plan.decide('external-network', at, question);
     return;
   }
   out['driver'] = 'overlay';
@@ -70,43 +76,25 @@ function declare(plan: Plan, key: string): void {
   for (const field of dropped) plan.gather('dropped', at, `networks.${key}.${field}`);
 }
 
-/** The names that a container had besides its service's, and that a service wouldn't have. */
-function extraNames(plan: Plan, { name, spec }: Draft, mentions: string): string[] {
-  const { name: project, services } = plan.read.project;
-  const links = Object.values(services).flatMap((other) => other.links ?? []);
-  const generated = spec.container_name ? [] : [`${project}-${name}-1`];
-  const names = [
-    name,
-    spec.container_name,
-    spec.hostname,
-    ...links.flatMap((link) => (link.startsWith(`${name}:`) ? link.slice(name.length + 1) : [])),
-    ...generated.filter((each) => mentions.includes(each)),
-  ];
-  return [...new Set(names)].flatMap((each) =>
-    each && each !== plan.serviceName(name) && !each.includes('{{') ? each : [],
-  );
-}
-
-/** Runs after the files are collected, since a config may mention a container's name. */
 export function convertNetworks(plan: Plan): void {
   const { project } = plan.read;
-  const mentions = [JSON.stringify(project.services), ...plan.files.map(({ content }) => textIn(content))].join('\n');
-  const generated: string[] = [];
   for (const draft of plan.drafts.values()) {
     const { name, spec, path, out } = draft;
-    const everything = [
-      { aspect: 'names', subject: '*' },
-      { aspect: 'ports', subject: '*' },
-    ] as const;
-    const extra = extraNames(plan, draft, mentions);
+    const aliased = Object.values(spec.networks ?? {}).flatMap((each) => each?.aliases ?? []);
+    // A service wouldn't have these names, and another project or a database row may use any of them.
+    const extra = namesOf(project, name).filter(
+      (each) =>
+        each !== plan.serviceName(name) &&
+        !each.includes('{{') &&
+        (!aliased.includes(each) || [name, spec.container_name, spec.hostname].includes(each)),
+    );
     const keys = networksOf(plan, spec);
     if (isOnHost(plan, spec)) {
       out['networks'] = ['host'];
       plan.sections.networks['host'] = { name: 'host', external: true };
       draft.constraints.add(plan.pin);
-      plan.note('host-network', [...path, 'network_mode'], { explains: everything });
-    } else if (keys.includes('bridged'))
-      plan.note('default-bridge', [...path, 'network_mode'], { explains: everything });
+      plan.note('host-network', [...path, 'network_mode']);
+    } else if (keys.includes('bridged')) plan.note('default-bridge', [...path, 'network_mode']);
     const attachments = keys.map((key) => {
       declare(plan, key);
       const at = [...path, 'networks', key];
@@ -125,18 +113,13 @@ export function convertNetworks(plan: Plan): void {
     });
     if (attachments.some(([, fields]) => fields)) out['networks'] = Object.fromEntries(attachments);
     else if (keys.length > 0 && keys.join() !== 'default') out['networks'] = keys;
-    if (extra.length > 0 && keys.length > 0) {
-      const explains = extra.map((alias) => ({ aspect: 'names', subject: `new ${alias}` }) as const);
-      plan.note('aliases', [...path, 'container_name'], { values: { names: extra.join(', ') }, explains });
-    } else if (spec.container_name) plan.gather('dropped', [...path, 'container_name'], 'container_name');
+    if (extra.length > 0 && keys.length > 0)
+      plan.note('aliases', [...path, 'container_name'], { names: extra.join(', ') });
+    else if (spec.container_name) plan.gather('dropped', [...path, 'container_name'], 'container_name');
     if (spec.links) plan.gather('dropped', [...path, 'links'], 'links');
-    if (plan.serviceName(name) !== name) plan.note('renamed', path, { values: { name: plan.serviceName(name) } });
-    if (!spec.container_name && !extra.includes(`${project.name}-${name}-1`))
-      generated.push(`${project.name}-${name}-1`);
+    if (plan.serviceName(name) !== name) plan.note('renamed', path, { name: plan.serviceName(name) });
     hosts(plan, draft);
   }
-  const explains = generated.map((subject) => ({ aspect: 'names', subject }) as const);
-  if (generated[0]) plan.note('container-names', ['services'], { values: { name: generated[0] }, explains });
 }
 
 function hosts(plan: Plan, { spec, path, out, constraints }: Draft): void {

@@ -2,10 +2,9 @@ import { targetOf, type FileReference, type Mount, type Path } from '../../../..
 import { shellWord } from '../../../../../shell/shell-word.ts';
 import { bytesOf, relative } from '../folder.ts';
 import { shellPath } from '../output/shell.ts';
-import { holdsSecret } from '../passwords.ts';
 import { append, swarmName, type Draft, type Plan } from '../plan.ts';
 import type { Content, Entry } from '../types.ts';
-import { escaped } from '../variables.ts';
+import { escaped } from '../templates.ts';
 import { copied } from './settings.ts';
 
 /* Files that Swarm delivers to a task: configs and secrets. */
@@ -42,7 +41,7 @@ function declare(plan: Plan, kind: Kind, wanted: string, content: Content): stri
     const known = plan.files.find((file) => file.path.toLowerCase() === path.toLowerCase());
     if (known?.path === path && isSame(known.content)) return key;
     if (known || Object.hasOwn(plan.sections[kind], key)) continue;
-    plan.files.push({ path, content, isPrivate: kind === 'secrets' });
+    plan.files.push({ path, content, isPrivate: true });
     if (kind === 'secrets') declareSecret(plan, key, (name) => `docker secret create ${name} ${path}`);
     else {
       const variable = `STACK_CONFIG_${plan.work.hashes.size + 1}`;
@@ -53,22 +52,20 @@ function declare(plan: Plan, kind: Kind, wanted: string, content: Content): stri
   }
 }
 
-/** Delivers a mounted file as a config, or as a secret if it holds one. */
-export function deliverFile(plan: Plan, { out }: Draft, source: string, target: string): Kind {
+/** Delivers a mounted file as a config. */
+export function deliverFile(plan: Plan, { out }: Draft, source: string, target: string): void {
   const content = plan.folder.read(source);
   const name = relative(plan.folder.directory, source);
-  const kind = holdsSecret(name, content, plan.variables.passwords) ? 'secrets' : 'configs';
   const { access } = plan.folder.entry(source) ?? {};
   // The group's and others' bits follow the umask of whoever checked the file out, unless they're all off.
   const isOwnersOnly = access && (access.mode & 0o077) === 0;
   const mode = (isExecutable(content, access) ? 0o555 : 0o444) & (isOwnersOnly ? 0o700 : 0o777);
-  append(out, kind, {
-    source: declare(plan, kind, name, content),
+  append(out, 'configs', {
+    source: declare(plan, 'configs', name, content),
     target: escaped(target),
     ...(isOwnersOnly && { uid: String(access.uid), gid: String(access.gid) }),
     ...(mode !== 0o444 && { mode }),
   });
-  return kind;
 }
 
 /** Converts a use of a config or a secret. Returns a mount if its source is something that Swarm can't deliver. */
@@ -106,13 +103,11 @@ function convertReference(plan: Plan, draft: Draft, kind: Kind, reference: FileR
         ? `printenv ${shellWord(environment)} | head -c -1 | docker secret create ${name} -`
         : `docker secret create ${name} ${shellPath(plan, file)}`,
     );
-    plan.note('missing-secret', at, { values, explains: [{ aspect: 'files', subject: target }] });
+    plan.note('missing-secret', at, values);
     return use('secrets', key);
   }
-  const name = file === undefined ? environment || source : relative(folder.directory, file);
-  const as = kind === 'secrets' || holdsSecret(name, content, plan.variables.passwords) ? 'secrets' : 'configs';
-  plan.gather(as === 'secrets' ? 'secret' : 'config', at, source);
-  return use(as, declare(plan, as, source, content));
+  plan.gather(kind === 'secrets' ? 'secret' : 'config', at, source);
+  return use(kind, declare(plan, kind, source, content));
 }
 
 /** Returns the mounts that are left to convert, each with its place. */

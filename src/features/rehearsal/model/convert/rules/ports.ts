@@ -1,4 +1,5 @@
 import type { Port } from '../../../../../lab/rules/compose-project.ts';
+import { databaseName } from '../../../../../lab/rules/workloads.ts';
 import { append, type Draft, type Plan } from '../plan.ts';
 import type { Subject } from '../types.ts';
 
@@ -26,44 +27,62 @@ function runsOf(ports: readonly Port[]): Run[] {
 const range = (first: number, length: number): string =>
   length === 1 ? String(first) : `${first}-${first + length - 1}`;
 
-export function convertPorts(plan: Plan, { name, spec, path, out }: Draft): void {
-  const seen = new Set<string>();
-  for (const { port, index, length } of runsOf(spec.ports ?? [])) {
-    const { target = 0, protocol } = port;
-    const address = (port.host_ip ?? '').replace(/^\[|\]$/g, '');
-    const at = [...path, 'ports', index];
-    const published = Number.parseInt(port.published ?? '0', 10) || 0;
-    const suffix = protocol === 'tcp' ? '' : `/${protocol}`;
-    const values = { port: range(published || target, length) + suffix, address, target };
-    const changes = (...places: readonly string[]): Subject[] =>
+const addressOf = (port: Port): string => (port.host_ip ?? '').replace(/^\[|\]$/g, '');
+const publishedOf = (port: Port): number => Number.parseInt(port.published ?? '0', 10) || 0;
+const isEverywhere = (address: string): boolean => /^(|0\.0\.0\.0|::)$/.test(address);
+
+/** Where a port opens: `mesh` and `published` on every node, `host` on its task's, and `unpublished` nowhere. */
+function wayIn(plan: Plan, { name, spec, path }: Draft, { port, index, length }: Run): string {
+  const { target = 0, protocol } = port;
+  const [address, published] = [addressOf(port), publishedOf(port)];
+  const at = [...path, 'ports', index];
+  const values = { port: range(published || target, length) + (protocol === 'tcp' ? '' : `/${protocol}`), address };
+  const id = `${name}.port.${address}:${values.port}`;
+  // The routing mesh needs a VIP.
+  const needsHost = port.mode === 'host' || spec.deploy?.endpoint_mode === 'dnsrr';
+  if (!isEverywhere(address)) {
+    // One answer for all would open a database together with the app's front door.
+    const group = databaseName.test(`${name} ${spec.image ?? ''}`) ? 'database-ports' : 'private-ports';
+    const explains = (): Subject[] =>
       Array.from({ length }, (_, i) => `${target + i}/${protocol}`).flatMap((each) =>
-        places.map((place) => ({ aspect: 'ports', subject: each + place }) as const),
+        ['', ' on one address', ' on other nodes'].map(
+          (place) => ({ aspect: 'ports', subject: each + place }) as const,
+        ),
       );
+    const choices = ['unpublished', 'host', 'published'] as const;
+    const choice = plan.decide('bound-port', at, { id, group, choices, values }, explains);
+    return needsHost && choice === 'published' ? 'host' : choice;
+  }
+  if (needsHost || !published) {
+    plan.note(needsHost ? 'host-port' : 'random-port', at, values);
+    return needsHost ? 'host' : 'mesh';
+  }
+  const choices = ['mesh', 'host'] as const;
+  return plan.decide('published-port', at, { id, group: `${name}.ports`, choices, safe: 'mesh', values });
+}
+
+export function convertPorts(plan: Plan, draft: Draft): void {
+  const { spec, path, out } = draft;
+  const seen = new Set<string>();
+  for (const run of runsOf(spec.ports ?? [])) {
+    const { port, index, length } = run;
+    const { target = 0, protocol } = port;
+    const at = [...path, 'ports', index];
+    const published = publishedOf(port);
+    const suffix = protocol === 'tcp' ? '' : `/${protocol}`;
     if (spec.network_mode === 'host') {
       plan.gather('dropped', at, 'ports');
       continue;
     }
-    if (/^(127\.|::1$|::ffff:127\.|localhost$)/.test(address)) {
-      plan.note('loopback-port', at, { values, explains: changes(' on one address') });
-      continue;
-    }
-    if (!/^(|0\.0\.0\.0|::)$/.test(address)) {
-      const question = {
-        id: `${name}.port.${address}:${values.port}`,
-        choices: ['unpublished', 'published'] as const,
-        values,
-      };
-      const explains = (choice: string) => changes(' on one address', ...(choice === 'published' ? [''] : []));
-      if (plan.decide('bound-port', at, question, explains) === 'unpublished') continue;
-    }
     // IPv4 and IPv6 may each have an entry.
     const key = `${published}:${target}${suffix}`;
-    if (seen.has(key)) continue;
+    if (seen.has(key) && isEverywhere(addressOf(port))) continue;
+    const way = wayIn(plan, draft, run);
+    if (way === 'unpublished' || seen.has(key)) continue;
     seen.add(key);
-    // The routing mesh needs a VIP.
-    const isOnHost = port.mode === 'host' || spec.deploy?.endpoint_mode === 'dnsrr';
-    const explains = changes(' on other nodes', ...(isOnHost ? [''] : []));
-    plan.note(isOnHost ? 'host-port' : published ? 'published-port' : 'random-port', at, { values, explains });
+    const isOnHost = way === 'host';
+    // Visitors know the current server's address.
+    if (isOnHost) draft.constraints.add(plan.pin);
     for (const field of ['name', 'app_protocol'] as const)
       if (port[field]) plan.gather('dropped', at, `ports.${field}`);
     if (length > 1 && !isOnHost) {

@@ -21,7 +21,7 @@ export function copied(plan: Plan, path: Path, value: unknown): unknown {
 }
 
 export const words = (plan: Plan, path: Path, list: readonly string[]): string[] =>
-  list.map((word, i) => plan.text([...path, i], word, { context: list.join(' ') }));
+  list.map((word, i) => plan.text([...path, i], word));
 
 function command(plan: Plan, { spec, path, out }: Draft): void {
   const { entrypoint, command: args = [] } = spec;
@@ -44,10 +44,19 @@ function environment(plan: Plan, { name: service, spec, path, out }: Draft): voi
     const value = given?.replaceAll('{{', '{{"{{"}}') ?? null;
     if (value !== given) plan.gather('template', at, name);
     const isPassedOn = origin?.text === undefined || (origin.text === name && origin.path.at(-1) !== name);
-    // An env file is seldom committed, so any of its values may be confidential.
-    const isApart = isPassedOn || envFiles.includes(origin.file);
+    const { variables } = plan.read;
+    const isFromFile = origin !== undefined && envFiles.includes(origin.file);
+    // It's the same as `NAME: ${NAME}`.
+    const passed = isPassedOn && origin && /^[a-z_]\w*$/i.test(name) && { origin: { ...origin, text: `\${${name}}` } };
+    // Without a value, the container doesn't get the variable at all.
+    if (value === null && !variables.has(name))
+      plan.variables.adopt(`\${${name.replace(/\W.*/s, '')}-}`, { variables });
     mapAt(out, 'environment')[name] =
-      value === null ? null : isApart ? plan.variables.define(service, name, value) : plan.text(at, value);
+      value === null
+        ? null
+        : isFromFile
+          ? `\${${plan.variables.define(service, name, value)}}`
+          : plan.text(at, value, { isSorted: true, ...passed });
   }
   for (const file of envFiles) plan.gather('env-file', [...path, 'env_file'], plan.shown(file));
 }

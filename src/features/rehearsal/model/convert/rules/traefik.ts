@@ -1,37 +1,82 @@
 import { isTraefik, lacksVipLabel, swarmLabelPrefix } from '../../../../../lab/rules/workloads.ts';
+import { filesBelow, isInProject, textIn } from '../folder.ts';
 import { append, mapAt, type Draft, type Fields, type Plan } from '../plan.ts';
 import type { Subject } from '../types.ts';
+import { isDockerSocket, MOST_FILES } from './binds.ts';
 import { networkName } from './networks.ts';
+import { fitsSwarm } from './payloads.ts';
 
 /* On a swarm, Traefik reads the labels of services, with another provider, and can't detect a container's port. */
 
 const isVersion2 = ({ spec }: Draft): boolean => /:v?2(\.|$)/.test(spec.image ?? '');
 const labelsOf = ({ spec }: Draft): string[] => Object.keys(spec.labels ?? {}).filter((key) => /^traefik\./i.test(key));
 
-/** Returns whether the provider is set in flags or variables, and not in a file. */
-function switchProvider(plan: Plan, draft: Draft): boolean {
-  const { out, path, spec } = draft;
-  const flag = /^--providers\.docker(?=$|[.=])/i;
-  const variable = /^TRAEFIK_PROVIDERS_DOCKER(?=$|_)/;
-  const hasFlags = spec.command?.some((word) => flag.test(word)) && out['command'];
-  const names = Object.keys(spec.environment ?? {}).filter((name) => variable.test(name));
-  if (!hasFlags && names.length === 0) return false;
-  const explains: Subject[] = [];
-  if (hasFlags) {
-    if (isVersion2(draft)) append(out, 'command', '--providers.docker.swarmMode=true');
-    else out['command'] = (out['command'] as string[]).map((word) => word.replace(flag, '--providers.swarm'));
-    explains.push({ aspect: 'command', subject: '*' });
-  } else {
-    const renamed = (name: string): string =>
-      isVersion2(draft) ? name : name.replace(variable, 'TRAEFIK_PROVIDERS_SWARM');
-    const added = isVersion2(draft) ? { TRAEFIK_PROVIDERS_DOCKER_SWARMMODE: 'true' } : {};
-    const entries = Object.entries(mapAt(out, 'environment')).map(([name, value]) => [renamed(name), value] as const);
-    out['environment'] = { ...Object.fromEntries(entries), ...added };
-    for (const subject of [...names, ...names.map(renamed), ...Object.keys(added)])
-      explains.push({ aspect: 'environment', subject });
-  }
-  plan.note('traefik-provider', [...path, hasFlags ? 'command' : 'environment'], { explains });
-  return true;
+const flag = /^--providers\.docker(?=$|[.=])/i;
+const variable = /^TRAEFIK_PROVIDERS_DOCKER(?=$|_)/;
+/** A router, a middleware or a service that the Docker provider defines. */
+const reference = /@docker\b/g;
+
+const providerSettings = ({ spec }: Draft): string[] => [
+  ...(spec.command ?? []).filter((word) => flag.test(word)),
+  ...Object.keys(spec.environment ?? {}).filter((name) => variable.test(name)),
+];
+
+/** Whether a file that it mounts may refer to the Docker provider. One that can't be read here may. */
+function filesMayRefer({ folder, read }: Plan, { spec }: Draft): boolean {
+  const settings = [...(spec.command ?? []), ...Object.keys(spec.environment ?? {})];
+  if (!settings.some((each) => /^(--|TRAEFIK_)providers[._]file/i.test(each))) return false;
+  const sources = (spec.volumes ?? []).flatMap((each) =>
+    each.type === 'bind' && !isDockerSocket(each) ? each.source! : [],
+  );
+  const files = sources.flatMap(
+    (source) => (isInProject(folder, read, source) && filesBelow(folder, source, MOST_FILES)) || [],
+  );
+  const refers = (file: string): boolean =>
+    fitsSwarm(folder.entry(file)!.size) && (textIn(folder.read(file)) ?? '').includes('@docker');
+  return files.length === 0 || files.some(refers);
+}
+
+/** Whether everything that depends on a Traefik's provider is in the Compose files, where it can be rewritten. */
+function canSwitch(plan: Plan, draft: Draft): boolean {
+  const { spec } = draft;
+  const settings = providerSettings(draft);
+  const { networks } = plan.read.project;
+  // Other projects join a network by its name, and their containers would lose their routes.
+  const isShared = Object.keys(spec.networks ?? {}).some(
+    (key) => networks[key]?.name !== `${plan.read.project.name}_${key}`,
+  );
+  return (
+    settings.length > 0 &&
+    (spec.volumes ?? []).some(isDockerSocket) &&
+    !settings.some((each) => /defaultrule|constraints|usebindportip/i.test(each)) &&
+    !isShared &&
+    !filesMayRefer(plan, draft)
+  );
+}
+
+/** Whether a reference to the Docker provider comes from a variable, so that stack.yml can't rewrite it. */
+function refersByVariable({ spec, out }: Draft): boolean {
+  const count = (...values: unknown[]): number => JSON.stringify(values).match(reference)?.length ?? 0;
+  return count(spec.labels, spec.command, spec.environment) > count(out['labels'], out['command']);
+}
+
+const withSwarm = (value: unknown): unknown => (typeof value === 'string' ? value.replace(reference, '@swarm') : value);
+
+function switchProvider(plan: Plan, draft: Draft): void {
+  const { out, path } = draft;
+  const [setting] = providerSettings(draft);
+  if (setting === undefined) return;
+  const [command, environment] = [out['command'] as string[] | undefined, out['environment'] as Fields | undefined];
+  if (!isVersion2(draft)) {
+    out['command'] = command?.map((word) => withSwarm(word.replace(flag, '--providers.swarm')));
+    out['environment'] =
+      environment &&
+      Object.fromEntries(
+        Object.entries(environment).map(([name, value]) => [name.replace(variable, 'TRAEFIK_PROVIDERS_SWARM'), value]),
+      );
+  } else if (flag.test(setting)) append(out, 'command', '--providers.docker.swarmMode=true');
+  else mapAt(out, 'environment')['TRAEFIK_PROVIDERS_DOCKER_SWARMMODE'] = 'true';
+  plan.note('traefik-provider', [...path, flag.test(setting) ? 'command' : 'environment']);
 }
 
 function addPort(plan: Plan, draft: Draft, labels: Fields): void {
@@ -56,19 +101,27 @@ function addPort(plan: Plan, draft: Draft, labels: Fields): void {
     port;
 }
 
-export function convertTraefik(plan: Plan): void {
+/** Returns the proxies that now ask the swarm for its services. */
+export function convertTraefik(plan: Plan): Draft[] {
   const drafts = [...plan.drafts.values()];
   const routed = drafts.filter((draft) => labelsOf(draft).length > 0);
   const proxies = drafts.filter(({ spec }) => isTraefik(spec.image));
-  const unswitched = proxies.filter((proxy) => !switchProvider(plan, proxy));
-  if (routed.length === 0) return;
-  if (unswitched.length > 0 || proxies.length === 0) {
-    const question = { id: 'traefik', choices: ['swarm-provider', 'docker-provider'] as const };
-    if (plan.decide('traefik-elsewhere', (unswitched[0] ?? routed[0]!).path, question) === 'docker-provider') {
+  if (routed.length === 0) return [];
+  const hasRoutesOutside = [...plan.work.outside].some((name) =>
+    Object.keys(plan.read.project.services[name]!.labels ?? {}).some((key) => key.startsWith('traefik.')),
+  );
+  const doubtful = proxies.find((proxy) => !canSwitch(plan, proxy)) ?? [...proxies, ...routed].find(refersByVariable);
+  if (doubtful || proxies.length === 0 || hasRoutesOutside) {
+    const question = { id: 'traefik', choices: ['docker-provider', 'swarm-provider'] as const };
+    const explains = (choice: string): Subject[] =>
+      choice === 'swarm-provider' ? [{ aspect: 'routes', subject: '*' }] : [];
+    if (plan.decide('traefik-elsewhere', (doubtful ?? routed[0]!).path, question, explains) === 'docker-provider') {
       for (const draft of [...routed, ...proxies]) draft.constraints.add(plan.pin);
-      return;
+      return [];
     }
   }
+  for (const proxy of proxies) switchProvider(plan, proxy);
+  const isRenaming = !proxies.some(isVersion2);
   const { networks } = plan.read.project;
   const prefix = swarmLabelPrefix(proxies[0]?.spec.image);
   for (const draft of routed) {
@@ -81,7 +134,11 @@ export function convertTraefik(plan: Plan): void {
           ? Object.keys(networks).find((each) => networks[each]?.name === draft.spec.labels?.[key])
           : undefined;
       const isRenamed = network !== undefined && networkName(plan, network) !== networks[network]?.name;
-      labels[key.replace(/^traefik\.docker\./, prefix)] = isRenamed ? networkName(plan, network) : value;
+      labels[key.replace(/^traefik\.docker\./, prefix)] = isRenamed
+        ? networkName(plan, network)
+        : isRenaming
+          ? withSwarm(value)
+          : value;
     }
     draft.out['labels'] =
       all.length > moved.length ? Object.fromEntries(all.filter(([key]) => !moved.includes(key))) : undefined;
@@ -92,4 +149,5 @@ export function convertTraefik(plan: Plan): void {
     labels[`${prefix}lbswarm`] = 'true';
     plan.note('traefik-vip', [...draft.path, 'labels']);
   }
+  return proxies;
 }

@@ -5,11 +5,17 @@ import { fates, keysWith } from './fates.ts';
 
 /* Settings that Swarm can't honor. The owner does without them, or leaves the service with Compose. */
 
-/** Without one of these, a service is unlikely to do its job. */
-const essential =
-  /^(privileged|devices|gpus|runtime|pid|network_mode|provider|models|platform|deploy\.|networks\..*driver)/;
+/** These only restrain a container, or share out the server's resources, so no app can depend on them. */
+const restraints =
+  /^(cpu\w+|memswap_limit|mem_swappiness|oom_kill_disable|blkio_config|storage_opt|cgroup_parent|annotations)$/;
 
-const usualTmpfsOption = /^(rw|noexec|nosuid|nodev|mode=0?1777|size=\d+[kmg]?)$/i;
+function isRestraint(spec: Service, key: string): boolean {
+  if (key === 'security_opt') return spec.security_opt!.every((option) => option.startsWith('no-new-privileges'));
+  const value: unknown = spec[key as keyof Service];
+  return restraints.test(key) || value === false || (Array.isArray(value) && value.length === 0);
+}
+
+const usualTmpfsOption = /^(rw|noexec|nosuid|nodev|noatime|mode=0?1777|size=\d+[kmg]?)$/i;
 
 function unsupportedIn(project: ComposeProject, spec: Service): string[] {
   const { limits, reservations } = spec.deploy?.resources ?? {};
@@ -57,6 +63,7 @@ function effectsOf(spec: Service, key: string): Subject[] {
       { aspect: 'names', subject: '*' },
       { aspect: 'ports', subject: '*' },
     ];
+  if (key === 'volumes_from') return [{ aspect: 'files', subject: '*' }];
   if (key === 'entrypoint') return [{ aspect: 'command', subject: '*' }];
   if (key === 'group_add') return [{ aspect: 'user', subject: 'groups' }];
   if (key === 'external_links' || key === 'domainname' || key.endsWith('.driver'))
@@ -69,7 +76,6 @@ export function decideUnsupported(plan: Plan): void {
   const { project } = plan.read;
   const { outside } = plan.work;
   const services = Object.entries(project.services);
-  const gone: Subject[] = [{ aspect: 'service', subject: '*' }];
   /** A service, and all that share a namespace with it. */
   const groupOf = (name: string): Set<string> => {
     const group = new Set([name]);
@@ -80,23 +86,26 @@ export function decideUnsupported(plan: Plan): void {
     return group;
   };
   for (const [name, spec] of services) {
-    const keys = unsupportedIn(project, spec);
-    if (keys.length === 0 || outside.has(name)) continue;
-    const group = groupOf(name);
-    const leavesStack = services.some(([other]) => !group.has(other) && !outside.has(other));
-    const prefersOutside = leavesStack && keys.some((key) => essential.test(key));
-    const choices = spec.provider
-      ? (['outside'] as const)
-      : prefersOutside
-        ? (['outside', 'without'] as const)
-        : (['without', 'outside'] as const);
-    const question = { id: `${name}.unsupported`, choices, values: { service: name, names: keys.join(', ') } };
+    if (outside.has(name)) continue;
+    const all = unsupportedIn(project, spec);
+    const keys = all.filter((key) => !isRestraint(spec, key));
+    for (const key of all) if (!keys.includes(key)) plan.gather('unenforced', ['services', name, key], key);
+    if (keys.length === 0) continue;
+    const question = {
+      id: `${name}.unsupported`,
+      ...(spec.provider
+        ? { choices: ['outside'] as const }
+        : { group: 'unsupported', choices: ['without', 'outside'] as const }),
+      values: { names: keys.join(', ') },
+    };
     const path = ['services', name, ...keys[0]!.split('.')];
-    const explains = (choice: string) => (choice === 'outside' ? gone : keys.flatMap((key) => effectsOf(spec, key)));
+    const explains = (choice: string): Subject[] =>
+      choice === 'outside'
+        ? [...groupOf(name)].map((subject) => ({ aspect: 'service', subject }))
+        : keys.flatMap((key) => effectsOf(spec, key));
     if (plan.decide('unsupported', path, question, explains) !== 'outside') continue;
-    for (const member of group) {
-      if (member !== name && !outside.has(member))
-        plan.note('partner', ['services', member], { values: { other: name }, explains: gone });
+    for (const member of groupOf(name)) {
+      if (member !== name && !outside.has(member)) plan.note('partner', ['services', member], { other: name });
       outside.add(member);
     }
   }

@@ -1,10 +1,11 @@
 import type { Mount, Path, Volume } from '../../../../../lab/rules/compose-project.ts';
-import { isWithin, needsOneWriter } from '../../../../../lab/rules/workloads.ts';
+import { isWithin } from '../../../../../lab/rules/workloads.ts';
 import { isInProject, isWindowsPath } from '../folder.ts';
 import { append, mapAt, swarmName, type Draft, type Fields, type Plan } from '../plan.ts';
-import { escaped } from '../variables.ts';
+import { escaped } from '../templates.ts';
 import { convertBind, isOfHost } from './binds.ts';
 import { dataFoldersOf } from './data-folders.ts';
+import { decideLooseFiles } from './loose-files.ts';
 import { convertPayloads } from './payloads.ts';
 import { copied } from './settings.ts';
 
@@ -47,7 +48,7 @@ const boundFolder = ({ driver_opts: options = {} }: Volume): string | undefined 
   options['device']?.startsWith('/') && /\bbind\b/.test(options['o'] ?? '') ? options['device'] : undefined;
 
 /** A plugin's volume may well be local too. */
-const isOnNetwork = ({ driver = 'local', driver_opts: options = {} }: Volume): boolean =>
+export const isOnNetwork = ({ driver = 'local', driver_opts: options = {} }: Volume): boolean =>
   driver === 'local' && /^(nfs4?|cifs|smb3?|ceph|glusterfs)$/.test(options['type'] ?? '');
 
 function storageOf({ external, driver = 'local', driver_opts: options = {} }: Volume): 'plain' | 'own' | 'unknown' {
@@ -75,8 +76,8 @@ function storeOf(plan: Plan, owner: string, { source, target = '' }: Mount): { k
 /** A service that stays with Compose gets a new container too, maybe on a new server. */
 export function keepDataOutside(plan: Plan, service: string): void {
   for (const { mount, owner = service } of mountsOf(plan, service)) {
-    const { type, source = '', target = '' } = mount;
-    if (type === 'volume' && (source || !target.endsWith('/node_modules'))) storeOf(plan, owner, mount);
+    const { type, source = '' } = mount;
+    if (type === 'volume') storeOf(plan, owner, mount);
     else if (type === 'bind' && !isOfHost(plan, source) && !isWindowsPath(source))
       plan.work.stores.set(source, { kind: 'path', path: source });
   }
@@ -115,13 +116,10 @@ function convertVolume(plan: Plan, draft: Draft, { mount, at, owner = draft.name
       : `${key}:${written}${isReadOnly ? ':ro' : ''}`,
   );
   if (volume?.labels) plan.gather('dropped', at, 'volume.labels');
-  draft.needsOneWriter ||= !isReadOnly && needsOneWriter(key, target);
+  draft.hasData ||= !isReadOnly;
   if (!isShared) draft.constraints.add(plan.pin);
   const kind = isShared ? 'shared-volume' : mount.source === undefined ? 'unnamed-volume' : 'pinned-volume';
-  plan.note(kind, at, {
-    values: { name, target },
-    explains: kind === 'pinned-volume' ? [] : [{ aspect: 'files', subject: `write ${target}` }],
-  });
+  plan.note(kind, at, { name, target });
 }
 
 /** A Linux node has no such path, so the mount becomes a volume or goes. */
@@ -129,7 +127,8 @@ function withoutWindowsPath(plan: Plan, draft: Draft, placed: Placed): Placed[] 
   const { type, source = '', target = '' } = placed.mount;
   if (type !== 'bind' || !isWindowsPath(source) || isInProject(plan.folder, plan.read, source)) return [placed];
   const values = { source: source.replace(/^\//, ''), target };
-  const question = { id: `${draft.name}.mount.${target}`, choices: ['volume', 'unmounted'] as const, values };
+  const choices = ['volume', 'unmounted'] as const;
+  const question = { id: `${draft.name}.mount.${target}`, group: 'windows-paths', choices, values };
   const choice = plan.decide('windows-path', placed.at, question, () => [{ aspect: 'files', subject: target }]);
   return choice === 'volume' ? [{ ...placed, mount: { type: 'volume', target } }] : [];
 }
@@ -149,6 +148,7 @@ export function convertMounts(plan: Plan, draft: Draft): void {
     // What it borrows is listed under its own name.
     withoutWindowsPath(plan, draft, each.at[1] === name ? each : { ...each, at: [...path, 'volumes_from'] }),
   );
+  mounts.push(...decideLooseFiles(plan, draft, mounts));
   if (spec.volumes_from) plan.note('volumes-from', [...path, 'volumes_from']);
   const fromImage = mounts.flatMap(({ mount, at }) =>
     mount.type === 'bind' && convertBind(plan, draft, mount, at) ? mount.target! : [],
@@ -159,9 +159,9 @@ export function convertMounts(plan: Plan, draft: Draft): void {
       (folder) => isWithin(target, folder) && buildOutput.test(target.slice(folder.length)),
     );
     if (type === 'tmpfs') inMemory(target, bytes(tmpfs?.size));
-    else if (type === 'volume' && !source && (isScratch || target.endsWith('/node_modules'))) {
+    else if (type === 'volume' && !source && isScratch) {
       append(out, 'volumes', escaped(target));
-      plan.gather('scratch-volume', placed.at, target, [{ aspect: 'files', subject: `write ${target}` }]);
+      plan.gather('scratch-volume', placed.at, target);
     } else if (type === 'volume') convertVolume(plan, draft, placed);
     else if (type === 'npipe' || type === 'cluster') append(out, 'volumes', copied(plan, placed.at, placed.mount));
   }
@@ -171,9 +171,6 @@ export function convertMounts(plan: Plan, draft: Draft): void {
   }
   if (spec.shm_size && !mounts.some(({ mount }) => mount.target === '/dev/shm')) {
     inMemory('/dev/shm', bytes(spec.shm_size));
-    plan.note('tmpfs', [...path, 'shm_size'], {
-      values: { names: 'shm_size' },
-      explains: [{ aspect: 'files', subject: '/dev/shm' }],
-    });
+    plan.gather('tmpfs', [...path, 'shm_size'], 'shm_size');
   }
 }

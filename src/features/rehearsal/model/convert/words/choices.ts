@@ -3,26 +3,24 @@ import { text } from '../../../../../i18n/text.ts';
 /** The choices of decisions, by their IDs. */
 export const choiceWords = {
   outside: text(
-    '{service|은/는} 지금 서버에서 Compose로 계속 실행하고, 스택의 네트워크에 연결해요.',
-    "Keep running {service} with Compose on its server, attached to the stack's networks.",
+    '지금 서버에서 Compose로 계속 실행하고, 스택의 네트워크에 연결해요.',
+    "Keep running it with Compose on its server, attached to the stack's networks.",
   ),
-  without: text('이 설정 없이 스웜에서 실행해요: {names}', 'Run it on the swarm without {names}.'),
+  without: text('이 설정 없이 스웜에서 실행해요.', 'Run it on the swarm without that.'),
   image: text(
-    '마운트를 빼고 이미지에 든 코드를 써요. Dockerfile이 코드를 {target}에 복사해야 해요.',
-    'Remove the mount and use the code in the image. The Dockerfile has to copy it to {target}.',
+    '마운트를 빼고 이미지에 든 파일을 써요. Dockerfile이 같은 경로에 복사해야 해요.',
+    "Remove the mount and use the image's files. The Dockerfile has to copy them to the same path.",
   ),
-  node: text(
-    '마운트를 그대로 두고, 서비스를 {source|이/가} 있는 노드에 고정해요.',
-    'Keep the mount, and pin the service to the node that has {source}.',
-  ),
+  node: text('마운트를 그대로 두고, 서비스를 그 노드에 고정해요.', 'Keep the mount, and pin the service to its node.'),
   copy: text(
-    '읽기 전용 컨피그나 시크릿으로 전달해서 어느 노드에서나 실행할 수 있게 해요.',
-    'Deliver the files as read-only configs or secrets, which work on any node.',
+    '읽기 전용 컨피그로 전달해서 어느 노드에서나 실행할 수 있게 해요.',
+    'Deliver the files as read-only configs, which work on any node.',
   ),
   volume: text(
-    '{target}에 볼륨을 붙이고, 폴더의 내용은 DEPLOY.md의 명령으로 복사해요.',
-    "Mount a volume at {target}. DEPLOY.md copies the folder's files into it.",
+    '그 폴더에 볼륨을 붙이고, 지금 있는 파일은 DEPLOY.md의 명령으로 복사해요.',
+    'Mount a volume at that folder. DEPLOY.md copies its files there.',
   ),
+  disposable: text('새 태스크마다 그 파일 없이 시작해도 괜찮아요.', 'Let each new task start without that file.'),
   unmounted: text('마운트를 빼요.', 'Remove the mount.'),
   unpublished: text(
     '공개하지 않아요. 같은 네트워크의 서비스는 계속 접속할 수 있어요.',
@@ -31,6 +29,23 @@ export const choiceWords = {
   published: text(
     '모든 노드의 모든 주소에 공개해요. 접근 제한은 노드 앞단의 방화벽으로 하세요.',
     'Publish it on every address of every node, and restrict it with a firewall in front of them.',
+  ),
+  mesh: text('라우팅 메시로 모든 노드에서 열어요.', 'Open it on every node, through the routing mesh.'),
+  host: text(
+    '호스트 모드로 지금 서버의 모든 주소에서 열고, 서비스를 그 노드에 고정해요. 접근 제한은 서버 앞단의 방화벽으로 하세요.',
+    'Open it in host mode, on every address of the current server, and pin the service there. To restrict it, use a firewall in front of the server.',
+  ),
+  overlay: text(
+    '같은 이름의 오버레이 네트워크로 바꿔요. 다른 앱을 내렸다가 다시 띄우는 일은 직접 하세요.',
+    'Replace it with an overlay network of the same name. You stop the other apps for that, and start them again.',
+  ),
+  together: text(
+    '모든 서비스를 지금 서버에 고정해서 계속 보이게 해요.',
+    'Pin all the services to the current server, so that it still sees them.',
+  ),
+  apart: text(
+    '매니저에서 실행하고, 다른 서비스는 어느 노드에서나 실행되게 둬요.',
+    'Run it on a manager, and let the other services run anywhere.',
   ),
   registry: text(
     '레지스트리에 푸시해요. 레지스트리를 지정하지 않았다면 variables.sh에 적으세요.',
@@ -49,8 +64,8 @@ export const choiceWords = {
     'Copy the data to a new server over SSH while the app is stopped.',
   ),
   'swarm-provider': text(
-    '라벨을 서비스로 옮겨요. Traefik 설정은 직접 providers.swarm으로 바꾸세요(v2는 swarmMode).',
-    "Move the labels to the services. You switch Traefik's settings to providers.swarm (swarmMode in version 2).",
+    '라벨을 서비스로 옮겨요. Compose 파일 밖의 설정은 직접 providers.swarm과 @swarm으로 바꾸세요(v2는 swarmMode).',
+    'Move the labels to the services. Outside the Compose files, you switch to providers.swarm and @swarm (swarmMode in version 2).',
   ),
   'docker-provider': text(
     'Traefik 설정과 라벨을 그대로 두고, 라우팅되는 서비스를 지금 서버에 고정해요.',

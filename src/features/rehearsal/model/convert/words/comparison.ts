@@ -2,8 +2,8 @@ import { text } from '../../../../../i18n/text.ts';
 
 export const comparisonWords = {
   same: text(
-    '에뮬레이터에서 대역 이미지로 양쪽을 실행해 비교했어요. 목록에 있는 것 말고는 컨테이너가 받는 것이 같아요.',
-    'Both were run in the emulator with stand-in images. Apart from the listed changes, each container gets the same.',
+    '에뮬레이터에서 대역 이미지로 양쪽을 실행해 비교했어요. 직접 고른 것 말고는 컨테이너가 받는 것이 같고, 마운트에 쓴 파일과 라우트도 그대로예요.',
+    'Both were run in the emulator with stand-in images. Apart from your choices, each container gets the same, and keeps its files and routes.',
   ),
   incomplete: text(
     '비교하지 못했어요. 에뮬레이터의 Compose에서 이 프로젝트가 시작되지 않아요: {message}',
@@ -30,7 +30,7 @@ export const comparisonWords = {
     'Your edits of stack.yml change what the containers get. Check that you mean to: {names}',
   ),
   fault: text(
-    '목록에 없는 차이가 있어요. 변환기의 버그이니 배포하기 전에 stack.yml에서 직접 확인하세요: {names}',
-    "These differences aren't on the list, which is a bug in the converter. Check them in stack.yml before you deploy: {names}",
+    '직접 고르지 않은 차이가 있어요. 변환기의 버그이니 배포하기 전에 stack.yml에서 직접 확인하세요: {names}',
+    "You didn't choose these differences, which is a bug in the converter. Check them in stack.yml before you deploy: {names}",
   ),
 };

@@ -10,15 +10,42 @@ export const dataWords = {
     lesson: 'volumes#moved',
   },
   'image-version': {
-    what: text(
-      '{image}에는 버전이 없어서, DEPLOY.md가 지금 실행 중인 이미지로 고정해요.',
-      "{image} names no version, so DEPLOY.md pins the image that's running today.",
-    ),
+    what: text('지금 실행 중인 이미지를 그대로 써요: {names}', 'These keep the image that runs today: {names}.'),
     why: text(
-      'Swarm은 태그를 새로 받아 오는데, 새 버전은 기존 데이터를 열지 못하거나 되돌릴 수 없게 바꿀 수 있어요.',
-      'Swarm would pull the tag again, and a newer version may not open the existing data, or may migrate it for good.',
+      'Swarm은 태그를 새로 받아 오는데, 새 버전은 기존 데이터를 열지 못하거나 되돌릴 수 없게 바꿀 수 있어요. 버전을 올리려면 stack.yml의 태그를 고치거나, variables.sh를 불러오기 전에 태그의 변수를 지정하세요.',
+      'Swarm would pull the tag again, and a newer version may not open the existing data, or may migrate it for good. To upgrade, edit the tag in stack.yml, or set its variable before you load variables.sh.',
     ),
     lesson: 'delivery#push',
+  },
+  'same-host-name': {
+    what: text('호스트 이름을 그대로 유지해요: {names}', 'These keep their host names: {names}.'),
+    why: text(
+      '태스크마다 호스트 이름이 달라지는데, RabbitMQ처럼 그 이름으로 데이터를 찾는 프로그램이 있거든요.',
+      'Each task would get a new one, and some programs, such as RabbitMQ, look for their data under it.',
+    ),
+    lesson: 'volumes#moved',
+  },
+  'own-layer': {
+    what: text(
+      '컨테이너가 마운트 밖에 쓴 파일은 태스크가 바뀔 때마다 사라져요.',
+      'What a container writes outside its mounts is lost with each new task.',
+    ),
+    why: text(
+      'Compose에서는 재시작해도 남아 있었어요. DEPLOY.md가 전환 전에 그런 파일을 보여 주고 백업해 두니, 필요한 것이 있으면 볼륨을 붙이세요.',
+      'Under Compose, it outlived a restart. Before the cutover, DEPLOY.md shows those files and saves a copy. Give a volume to any that you need.',
+    ),
+    lesson: 'volumes#mount',
+  },
+  'loose-file': {
+    what: text(
+      '{name}에 적힌 데이터베이스 파일이 마운트 밖에 있어요.',
+      "{name} names a database file that isn't in a mount.",
+    ),
+    why: text(
+      '스웜에서는 재시작할 때마다 컨테이너가 새로 만들어져서 그 파일이 사라져요. 알맞은 선택지가 없다면 파일을 볼륨으로 옮기고 다시 변환하세요.',
+      "On a swarm, every restart makes a new container, which won't have it. If no choice fits, move the file to a volume and convert again.",
+    ),
+    lesson: 'volumes#mount',
   },
   'pinned-volume': {
     what: text(
@@ -90,8 +117,8 @@ export const dataWords = {
   },
   'host-path': {
     what: text(
-      '{source|을/를} 그대로 마운트하고, 그 경로가 있는 노드에 고정돼요.',
-      'Still mounts {source}, and is pinned to the node that has it.',
+      '그대로 마운트하고, 그 경로가 있는 노드에 고정돼요: {names}',
+      'Still mounts {names}, and is pinned to that node.',
     ),
     why: text(
       '바인드 마운트는 태스크가 실행되는 노드의 경로를 써요.',
@@ -109,12 +136,12 @@ export const dataWords = {
   },
   'missing-path': {
     what: text(
-      '{source|이/가} 프로젝트에 없어서, 마운트를 그대로 두고 노드에 고정했어요.',
-      "{source} isn't in the project, so it stays a mount, and the service is pinned to its node.",
+      '프로젝트에 없는 경로라서 그대로 마운트하고 노드에 고정했어요: {names}',
+      "Still mounts {names}, which isn't in the project, and is pinned to its node.",
     ),
     why: text(
-      '설정 파일이라면 넣고 다시 변환하세요. 그러면 컨피그가 돼요.',
-      "If it's a settings file, add it and convert again to make it a config.",
+      'Compose처럼 DEPLOY.md도 없는 경로를 폴더로 만들어요. 파일이어야 한다면 배포하기 전에 넣어 두세요.',
+      'Like Compose, DEPLOY.md creates a missing path as a folder. If it should be a file, put it there before you deploy.',
     ),
     lesson: 'volumes#bind',
   },
@@ -124,13 +151,10 @@ export const dataWords = {
     lesson: 'volumes#bind',
   },
   'docker-socket': {
-    what: text(
-      '실행되는 노드의 Docker 소켓을 써요. 글로벌 서비스가 아니면 매니저에서 실행돼요.',
-      "Uses its node's Docker socket, on a manager unless it's a global service.",
-    ),
+    what: text('Docker 소켓을 써요.', "Uses Docker's socket."),
     why: text(
-      '서비스 목록은 매니저만 알려 주고, 컨테이너는 그 노드의 것만 보여요. 매니저의 소켓으로는 스웜 전체를 제어할 수 있어요.',
-      "Only a manager can list services, and any node shows only its own containers. A manager's socket controls the whole swarm.",
+      '소켓으로는 그 노드의 컨테이너만 보이고, 매니저의 소켓으로는 스웜 전체를 제어할 수 있어요. 컨테이너를 재시작하거나 교체하는 도구라면 이제 그 일은 Swarm이 하니 빼세요.',
+      "It only shows the containers on its own node, and a manager's socket controls the whole swarm. If this tool restarts or replaces containers, remove it, because Swarm does that now.",
     ),
     lesson: 'placement#role',
   },
@@ -142,19 +166,30 @@ export const dataWords = {
     ),
     lesson: 'volumes#bind',
   },
-  'source-code': {
-    what: text('{source}의 소스 코드를 {target}에 마운트하고 있어요.', 'Mounts source code from {source} at {target}.'),
+  'mounted-code': {
+    what: text(
+      '빌드에도 쓰는 {source|을/를} {target}에 마운트하고 있어요.',
+      'Mounts {source}, which is also part of its build, at {target}.',
+    ),
     why: text(
-      '다른 노드에는 이 폴더가 없고, 이미지에 같은 코드가 들어 있는지는 파일만 봐서는 알 수 없어요.',
-      "Other nodes don't have that folder, and only you know whether the image has the same code.",
+      '마운트가 이미지의 같은 경로를 가려요. 소스 코드라면 새 이미지를 릴리스해도 실행되는 코드는 바뀌지 않아요.',
+      "The mount hides what the image has there. If it's source code, releasing a new image won't change the code that runs.",
     ),
     lesson: 'delivery#push',
   },
   'mounted-files': {
     what: text('{source|을/를} {target}에 마운트하고 있어요.', 'Mounts {source} at {target}.'),
     why: text(
-      '다른 노드에는 이 파일이 없어요. 읽기만 하는 파일은 Swarm이 전달할 수 있지만, 앱이 고쳐 쓰는 파일은 노드에 남겨야 해요.',
-      "Other nodes don't have it. Swarm can deliver files that the app only reads, but those that it writes to have to stay on their node.",
+      '쓰기가 가능한 마운트라서 노드에 남겨 둬요. 앱이 읽기만 한다면 컨피그로 바꿔도 돼요.',
+      'It can be written to, so it stays on its node. If the app only reads it, a config will do.',
+    ),
+    lesson: 'configs#use',
+  },
+  'read-only-files': {
+    what: text('{source|을/를} {target}에 읽기 전용으로 마운트하고 있어요.', 'Mounts {source} read-only at {target}.'),
+    why: text(
+      'configs/의 복사본을 컨피그로 전달해요. 복사본을 고치고 다시 배포하면 반영돼요. 인증서 갱신처럼 서버의 다른 프로그램이 원본을 고친다면 마운트를 그대로 두세요.',
+      "Swarm delivers a copy from configs/, which you can edit and deploy again. If another program on the server changes the original, as a certificate's renewal does, keep the mount.",
     ),
     lesson: 'configs#use',
   },
@@ -169,8 +204,8 @@ export const dataWords = {
   secret: {
     what: text('secrets/에 복사해서 시크릿으로 만들었어요: {names}', 'Copied to secrets/ as a secret: {names}.'),
     why: text(
-      '키나 비밀번호가 든 파일이에요. Swarm은 시크릿을 암호화해서 보관하고, 필요한 태스크에만 전달해요.',
-      'It holds a key or a password. Swarm stores a secret encrypted, and only gives it to the tasks that use it.',
+      'Swarm은 시크릿을 암호화해서 보관하고, 필요한 태스크에만 전달해요.',
+      'Swarm stores a secret encrypted, and only gives it to the tasks that use it.',
     ),
     lesson: 'secrets#use',
   },

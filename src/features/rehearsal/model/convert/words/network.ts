@@ -1,24 +1,19 @@
 import { text } from '../../../../../i18n/text.ts';
 
 export const networkWords = {
-  'loopback-port': {
-    what: text('{address}의 {port}번 포트는 공개하지 않았어요.', 'Port {port} of {address} is left unpublished.'),
-    why: text(
-      'Swarm은 주소를 무시하고 모든 노드에 포트를 열어요. 다른 서비스는 이름과 {target}번 포트로 접속할 수 있고, 호스트의 프록시가 쓰던 포트라면 프록시도 스택에 넣으세요.',
-      'Swarm would ignore the address and open it on every node. Other services still reach port {target} by name. If a proxy on the host used it, move that proxy into the stack.',
-    ),
-    lesson: 'ingress#publish',
-  },
   'bound-port': {
     what: text('{port}번 포트가 {address}에만 열려 있어요.', 'Port {port} is only open on {address}.'),
-    why: text('Swarm은 특정 주소에만 포트를 공개할 수 없어요.', "Swarm can't publish a port on just one address."),
+    why: text(
+      'Swarm은 특정 주소에만 포트를 공개할 수 없어요. 서버의 프록시나 SSH 터널이 이 포트를 쓴다면 열어 둬야 하는데, Docker가 연 포트는 ufw로 막히지 않아요.',
+      "Swarm can't publish a port on just one address. If a proxy on the server or an SSH tunnel uses it, it has to stay open, and ufw doesn't block Docker's ports.",
+    ),
     lesson: 'ingress#firewall',
   },
   'published-port': {
-    what: text('{port}번 포트가 모든 노드에서 열려요.', 'Port {port} opens on every node.'),
+    what: text('{port}번 포트를 공개해요.', 'Publishes port {port}.'),
     why: text(
-      '라우팅 메시가 요청을 전달하기 때문에, 앱에는 방문자의 IP 대신 내부 주소가 보여요.',
-      "The routing mesh forwards its requests, so the app sees an internal address instead of the visitor's.",
+      '라우팅 메시를 거치면 앱에는 방문자의 IP 대신 내부 주소가 보여요. IP로 접근을 제한하거나 기록한다면 호스트 모드를 고르세요.',
+      "Through the routing mesh, the app sees an internal address instead of the visitor's. If it allows, limits or logs visitors by address, choose host mode.",
     ),
     lesson: 'ingress#any-door',
   },
@@ -32,8 +27,8 @@ export const networkWords = {
   },
   'host-port': {
     what: text(
-      '{port}번 포트는 태스크가 있는 노드에서만 열려요.',
-      'Port {port} only opens on the node that runs the task.',
+      '{port}번 포트는 지금 서버에서만 열려서, 그 노드에 고정돼요.',
+      'Port {port} only opens on the current server, to which the service is pinned.',
     ),
     why: text('호스트 모드는 라우팅 메시를 거치지 않아요.', 'Host mode bypasses the routing mesh.'),
     lesson: 'ingress#host-mode',
@@ -44,10 +39,10 @@ export const networkWords = {
     lesson: 'overlay-networks#create',
   },
   'external-network': {
-    what: text('외부 네트워크 {name|은/는} 오버레이여야 해요.', 'The external network {name} has to be an overlay.'),
+    what: text('네트워크 {name|을/를} 다른 앱과 함께 써요.', 'The network {name} is shared with other apps.'),
     why: text(
-      '서비스는 브리지 네트워크를 쓸 수 없어요. 만드는 명령은 DEPLOY.md에 있어요.',
-      "Services can't join a bridge network. DEPLOY.md creates it.",
+      '서비스는 브리지 네트워크를 쓸 수 없어서, 그 앱들도 새 네트워크로 옮겨야 계속 통신할 수 있어요.',
+      "Services can't join a bridge network, so those apps have to move to a new one too.",
     ),
     lesson: 'overlay-networks#attachable',
   },
@@ -87,21 +82,21 @@ export const networkWords = {
   aliases: {
     what: text('네트워크 별칭을 추가했어요: {names}', 'Gets the network aliases {names}.'),
     why: text(
-      'Swarm에서는 container_name, hostname, links의 이름이 조회되지 않거든요.',
-      "On a swarm, the names from container_name, hostname and links wouldn't resolve.",
+      'Swarm에서는 컨테이너 이름과 hostname, links의 이름이 조회되지 않거든요.',
+      "On a swarm, its container's name and those from hostname and links wouldn't resolve.",
     ),
     lesson: 'service-discovery#by-name',
   },
-  'container-names': {
+  'own-name': {
     what: text(
-      '{name} 같은 컨테이너 이름은 더 이상 조회되지 않아요.',
-      'Container names such as {name} no longer resolve.',
+      '컨테이너 안에서는 이 이름이 자기 자신을 가리켜요: {names}',
+      'Inside its container, {names} leads to that container.',
     ),
     why: text(
-      '태스크의 이름은 Swarm이 정해요. 프로젝트의 설정에서는 쓰이지 않고, 서비스 이름은 그대로 조회돼요.',
-      "Swarm names its own tasks. The project's settings don't mention them, and service names still resolve.",
+      '헬스 체크나 설정이 그 이름을 써요. 스웜에서는 헬스 체크를 통과한 뒤에야 조회되고, 그때도 VIP를 가리켜요.',
+      'Its health check or its settings use that name. On a swarm, it would only resolve once the check has passed, and then to a virtual IP.',
     ),
-    lesson: 'service-discovery#by-name',
+    lesson: 'health-checks#falls-ill',
   },
   'traefik-labels': {
     what: text('Traefik 라벨을 deploy.labels로 옮겼어요.', "Traefik's labels moved to deploy.labels."),
@@ -135,10 +130,13 @@ export const networkWords = {
   },
   'traefik-elsewhere': {
     what: text(
-      'Traefik의 프로바이더 설정이 Compose 파일 밖에 있어요.',
-      "Traefik's provider is set outside the Compose files.",
+      'Traefik의 라우트가 이 프로젝트의 Compose 파일 밖의 설정에도 달려 있어요.',
+      "Traefik's routes also depend on something outside these Compose files.",
     ),
-    why: text('라벨을 어디에 둘지는 그 설정에 달려 있어요.', 'Where the labels belong depends on that setting.'),
+    why: text(
+      '설정 파일이나 변수, 다른 앱의 컨테이너가 Docker 프로바이더에 기대고 있을 수 있어요.',
+      "A settings file, a variable or another app's containers may rely on its Docker provider.",
+    ),
     lesson: 'front-door#proxy',
   },
   'traefik-port': {

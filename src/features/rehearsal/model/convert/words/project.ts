@@ -51,6 +51,14 @@ export const projectWords = {
     ),
     lesson: 'stacks#compose-keys',
   },
+  unenforced: {
+    what: text('이 제한은 더 이상 적용되지 않아요: {names}', 'No longer restrained by {names}.'),
+    why: text(
+      '스택에는 이런 설정이 없어요. 없어도 앱은 동작해요.',
+      'A stack has no such setting, and an app works without it.',
+    ),
+    lesson: 'stacks#compose-keys',
+  },
   partner: {
     what: text('{other|과/와} 함께 Compose에 남아요.', 'Stays with Compose, together with {other}.'),
     why: text(
@@ -91,19 +99,60 @@ export const projectWords = {
     why: text('스택에는 platform 키가 없어요.', 'A stack has no platform key.'),
     lesson: 'placement#role',
   },
-  password: {
-    what: text('비밀번호를 variables.sh로 옮겼어요: {names}', 'Passwords moved to variables.sh: {names}.'),
+  'private-value': {
+    what: text('값을 variables.sh로 옮겼어요: {names}', 'These values moved to variables.sh: {names}.'),
     why: text(
-      'stack.yml을 커밋해도 안전하고, 컨테이너가 받는 값은 같아요.',
-      'That makes stack.yml safe to commit, and the container gets the same values.',
+      '누가 봐도 공개해도 되는 값만 stack.yml에 남겨요. 컨테이너가 받는 값은 같아요.',
+      'Only values that are plainly harmless stay in stack.yml. The container gets the same ones.',
+    ),
+    lesson: 'secrets#make',
+  },
+  'free-text': {
+    what: text(
+      'stack.yml은 Git에서 제외했어요. 커밋하기 전에 다음 줄을 읽어 보세요: {lines}',
+      'Git ignores stack.yml. Before you commit it, read these lines: {lines}.',
+    ),
+    why: text(
+      '명령, 라벨, 옵션, 주석에 비밀번호가 있는지는 자동으로 알 수 없어요. 없다면 .gitignore에 !/stack.yml을 추가하세요.',
+      'Only you can tell whether a command, a label, an option or a comment has a password. If none does, add !/stack.yml to .gitignore.',
     ),
     lesson: 'secrets#make',
   },
   'resolved-variable': {
-    what: text('변수 대신 지금의 값을 적었어요: {names}', 'Variables are replaced by their current values in {names}.'),
+    what: text(
+      '이 값은 variables.sh에서 정하거나, 지금의 값으로 적었어요: {names}',
+      'These are now set in variables.sh, or written out with their current values: {names}.',
+    ),
     why: text(
-      '스택은 중첩된 기본값과 :+를 모르고, UID 같은 셸 변수는 내보낼 수 없어서 같은 값이 나오지 않아요.',
-      "As written, a stack wouldn't get the same values: it lacks nested defaults and :+, for example, and a shell can't export UID.",
+      '스택은 중첩된 기본값과 :+를 모르고, 변수 하나를 여러 값으로 나누지도 못해요.',
+      "A stack lacks nested defaults and :+, and can't split one variable into several values.",
+    ),
+    lesson: 'stacks#compose-keys',
+  },
+  'resolved-path': {
+    what: text(
+      '변수 대신 지금의 경로를 적었어요: {names}',
+      'These paths are written out, without their variables: {names}.',
+    ),
+    why: text(
+      '스택은 상대 경로를 프로젝트가 아니라 자기 폴더에서 찾거든요.',
+      "A stack would look for a relative path in its own folder, not in the project's.",
+    ),
+    lesson: 'volumes#bind',
+  },
+  'renamed-variable': {
+    what: text('변수 이름을 바꿨어요: {names}', 'These variables are renamed: {names}.'),
+    why: text(
+      '원래 이름으로 내보내면 셸이나 다른 프로그램의 동작이 바뀌어요.',
+      'Under their own names, they would change how your shell or other programs work.',
+    ),
+    lesson: 'stacks#compose-keys',
+  },
+  'shell-variable': {
+    what: text('지금 셸에 있는 값을 썼어요: {names}', 'These values come from your shell: {names}.'),
+    why: text(
+      'Compose에서처럼 셸의 값이 .env보다 우선해요. 이 앱의 값이 아니라면 unset하고 다시 변환하세요.',
+      "As under Compose, the shell overrides .env. If they aren't this app's, unset them and convert again.",
     ),
     lesson: 'stacks#compose-keys',
   },
