@@ -64,7 +64,7 @@ function applyRules(plan: Plan): void {
     plan.drafts.set(name, draft);
   }
   for (const draft of plan.drafts.values())
-    for (const rule of [convertImage, convertSettings, convertPorts, convertMounts, convertLifecycle])
+    for (const rule of [convertImage, convertSettings, convertMounts, convertPorts, convertLifecycle])
       rule(plan, draft);
   for (const name of plan.work.outside) {
     keepDataOutside(plan, name);

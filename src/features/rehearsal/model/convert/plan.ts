@@ -78,6 +78,9 @@ interface Question {
 /** A name that Swarm accepts for a service, a network or a stack. */
 export const swarmName = (text: string): string => text.replace(/[^\w-]+/g, '-').replace(/^[-_]+|[-_]+$/g, '') || 'app';
 
+export const isSingle = ({ scale, deploy }: Service): boolean =>
+  (scale ?? deploy?.replicas ?? 1) === 1 && deploy?.mode !== 'global';
+
 /** The constraint for what has to stay on the old server. */
 export const pinOf = (stack: string): string => `node.labels.${stack}.data == true`;
 

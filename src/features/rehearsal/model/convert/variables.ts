@@ -143,7 +143,7 @@ export class StackVariables {
 /** Whether a value that no part of its text stands for has some of a variable in it, as a word of `${OPTIONS}` does. */
 function comesFromVariable(value: string, origin: Origin): boolean {
   const text = origin.text!.replaceAll('$$', '');
-  if (partsOf(origin.text!).includes(escaped(value))) return false;
+  if (partsOf(origin.text!).some((part) => [part, part.replace(/\/$/, '')].includes(escaped(value)))) return false;
   return (text.match(/\$\{[^}]*\}+|\$\w+/g) ?? []).some((reference) => {
     const filled = underCompose(reference, origin) ?? origin.variables.get(namesIn(reference)[0] ?? '');
     return filled ? value.includes(filled) || filled.includes(value) : false;

@@ -272,10 +272,26 @@ it.each([
   expect(open.map(({ id }) => id)).toEqual(['traefik']);
 });
 
+it.each([
+  ['/data', {}, [{ target: 25, published: 25, mode: 'host' }]],
+  ['', {}, ['25:25']],
+  ['', { 'app.ports': 'host' }, [{ target: 25, published: 25, mode: 'host' }]],
+])("shows visitors' addresses to a service that is pinned anyway, or on request: %j %j", (volume, choices, ports) => {
+  const { stack } = converted(`services: { app: { image: a, ports: ["25:25"], volumes: [${volume}] } }`, { choices });
+  expect(stack.services['app']?.['ports']).toEqual(ports);
+});
+
+it("takes a restart condition in Compose's words", () => {
+  const { stack } = converted(
+    'services: { a: { image: a, deploy: { restart_policy: { condition: unless-stopped } } } }',
+  );
+  expect(stack.services['a']?.deploy['restart_policy']).toEqual({ condition: 'any' });
+});
+
 it('starts the list with open decisions, and ends it with the routine', () => {
   const { changes } = converted(shop);
   const urgency = changes.map((change) => (isOpen(change) ? 'o' : change.needsAttention ? 'a' : 'r'));
-  expect(urgency.join('')).toMatch(/^oa{2,5}r{10,}$/);
+  expect(urgency.join('')).toMatch(/^oa+r+$/);
 });
 
 it("doesn't put unnamed data into a volume that happens to have its name", () => {

@@ -1,5 +1,5 @@
 import { namesOf } from '../declared.ts';
-import { append, versionVariable, type Draft, type Plan } from '../plan.ts';
+import { append, isSingle, versionVariable, type Draft, type Plan } from '../plan.ts';
 import { escaped } from '../templates.ts';
 
 /*
@@ -18,9 +18,8 @@ export function convertHostName(plan: Plan, { name, spec, path, out, hasData }: 
   // A server may listen on such an address.
   const addresses = new Set(settings.match(/[\w.-]+(?=:\d)/g));
   const used = [checked, addresses].flatMap((words) => names.filter((each) => words.has(each)));
-  const isSingle = (spec.scale ?? spec.deploy?.replicas ?? 1) === 1 && spec.deploy?.mode !== 'global';
   let { hostname } = spec;
-  if (hostname === undefined && isSingle) {
+  if (hostname === undefined && isSingle(spec)) {
     // RabbitMQ names its data's folder after the host, which matters more than its own name.
     if (hasData && (used.length === 0 || /rabbitmq/.test(spec.image ?? name))) {
       const variable = versionVariable(plan, 'HOSTNAME', name);

@@ -12,10 +12,10 @@ const conditionsFor = (plan: Plan, name: string): string[] =>
 
 function restartOf({ spec }: Draft): { condition: string; attempts: number | undefined } {
   const policy = spec.deploy?.restart_policy;
-  if (policy) return { condition: policy.condition ?? 'any', attempts: policy.max_attempts };
-  const [name = 'no', attempts] = (spec.restart ?? 'no').split(':');
-  const condition = name === 'on-failure' ? name : /^(always|unless-stopped)$/.test(name) ? 'any' : 'none';
-  return { condition, attempts: attempts ? Number(attempts) : undefined };
+  const [name = 'no', attempts] = (policy ? (policy.condition ?? 'any') : (spec.restart ?? 'no')).split(':');
+  // Compose takes the names of `restart` as a condition too.
+  const condition = name === 'on-failure' ? name : /^(any|always|unless-stopped)$/.test(name) ? 'any' : 'none';
+  return { condition, attempts: policy ? policy.max_attempts : attempts ? Number(attempts) : undefined };
 }
 
 export const isAwaited = (plan: Plan, name: string): boolean =>

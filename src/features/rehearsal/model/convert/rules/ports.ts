@@ -1,7 +1,10 @@
 import type { Port } from '../../../../../lab/rules/compose-project.ts';
 import { databaseName } from '../../../../../lab/rules/workloads.ts';
-import { append, type Draft, type Plan } from '../plan.ts';
+import { append, isSingle, type Draft, type Plan } from '../plan.ts';
 import type { Subject } from '../types.ts';
+
+/** Host mode has no ranges, so each port takes an entry. */
+const MOST_HOST_PORTS = 20;
 
 /** Consecutive ports that were written as one range. */
 interface Run {
@@ -32,7 +35,7 @@ const publishedOf = (port: Port): number => Number.parseInt(port.published ?? '0
 const isEverywhere = (address: string): boolean => /^(|0\.0\.0\.0|::)$/.test(address);
 
 /** Where a port opens: `mesh` and `published` on every node, `host` on its task's, and `unpublished` nowhere. */
-function wayIn(plan: Plan, { name, spec, path }: Draft, { port, index, length }: Run): string {
+function wayIn(plan: Plan, { name, spec, path, hasData }: Draft, { port, index, length }: Run): string {
   const { target = 0, protocol } = port;
   const [address, published] = [addressOf(port), publishedOf(port)];
   const at = [...path, 'ports', index];
@@ -58,9 +61,13 @@ function wayIn(plan: Plan, { name, spec, path }: Draft, { port, index, length }:
     return needsHost ? 'host' : 'mesh';
   }
   const choices = ['mesh', 'host'] as const;
-  return plan.decide('published-port', at, { id, group: `${name}.ports`, choices, safe: 'mesh', values });
+  // One task that has to stay with its data gains little from the mesh, and would no longer see who is calling.
+  const isDirect = hasData && isSingle(spec) && spec.ports!.length <= MOST_HOST_PORTS;
+  const question = { id, group: `${name}.ports`, choices, safe: isDirect ? 'host' : 'mesh', values };
+  return plan.decide(isDirect ? 'host-port' : 'published-port', at, question);
 }
 
+/** Runs after the mounts. */
 export function convertPorts(plan: Plan, draft: Draft): void {
   const { spec, path, out } = draft;
   const seen = new Set<string>();

@@ -30,7 +30,10 @@ export const networkWords = {
       '{port}번 포트는 지금 서버에서만 열려서, 그 노드에 고정돼요.',
       'Port {port} only opens on the current server, to which the service is pinned.',
     ),
-    why: text('호스트 모드는 라우팅 메시를 거치지 않아요.', 'Host mode bypasses the routing mesh.'),
+    why: text(
+      '호스트 모드는 라우팅 메시를 거치지 않아서, 앱에 방문자의 IP가 그대로 보여요.',
+      "Host mode bypasses the routing mesh, so the app still sees each visitor's address.",
+    ),
     lesson: 'ingress#host-mode',
   },
   overlay: {
