@@ -2,6 +2,8 @@ import { join } from 'node:path';
 import { choiceOf, fail, readOptions } from '../../cli/options.ts';
 import { ProgressLine } from '../../cli/progress-line.ts';
 import { uninterrupted } from '../../cli/uninterrupted.ts';
+import { diskFolder } from '../../features/rehearsal/cli/disk-files.ts';
+import { fileAtRisk, writeResult } from '../../features/rehearsal/cli/result-folder.ts';
 import { compare } from '../../features/rehearsal/model/convert/compare/index.ts';
 import { convert, isOpen, type Change, type Options } from '../../features/rehearsal/model/convert/index.ts';
 import { listLines } from '../../features/rehearsal/model/convert/output/list.ts';
@@ -10,8 +12,6 @@ import { listWords as words } from '../../features/rehearsal/model/convert/words
 import { languages, say, type Text } from '../../i18n/text.ts';
 import { shellWord } from '../../shell/shell-word.ts';
 import { terminalText } from '../../text/escape.ts';
-import { diskFolder } from '../shared/disk-folder.ts';
-import { fileAtRisk, writeResult } from '../shared/result-folder.ts';
 
 const usage = `usage: swarmbox convert [OPTIONS] FOLDER --out FOLDER
   Converts a Compose project to a stack, and lists what needs your attention. See docs/guides/converting.md.

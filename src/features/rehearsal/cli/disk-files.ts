@@ -1,24 +1,30 @@
-import { readdirSync, readFileSync, statSync } from 'node:fs';
-import { resolve } from 'node:path';
-import type { Beside } from '../model/index.ts';
+import { accessSync, constants, lstatSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { resolve, sep } from 'node:path';
+import type { Folder } from '../model/convert/types.ts';
+import { besideIn, type Beside } from '../model/supply/beside.ts';
 
-/** Bytes of the largest file that a lab gets. Settings are smaller; backups and the like are not needed. */
-const largest = 5_000_000;
-
-/** Reads the files that a stack file refers to from disk. */
-export function folderBeside(folder: string): Beside {
-  const kindOf = (path: string) => statSync(path, { throwIfNoEntry: false });
+/** A folder on disk. What the user may not read, such as a database's folder, counts as neither file nor directory. */
+export function diskFolder(path: string): Folder {
+  // On Windows, `C:\app` becomes `/C:/app`.
+  const native = (each: string): string => (sep === '/' ? each : each.slice(1));
   return {
-    file: (path) => {
-      const real = resolve(folder, path);
-      const found = kindOf(real);
-      if (!found?.isFile() || found.size > largest) return undefined;
-      return { content: readFileSync(real, 'utf8'), mode: found.mode & 0o777 };
+    directory: sep === '/' ? resolve(path) : `/${resolve(path).replaceAll(sep, '/')}`,
+    isRealPath: sep === '/',
+    entry(each) {
+      try {
+        const found = statSync(native(each));
+        const kind = found.isFile() ? 'file' : found.isDirectory() ? 'directory' : 'other';
+        accessSync(native(each), constants.R_OK);
+        const { size, mode, uid, gid } = found;
+        const isLink = lstatSync(native(each)).isSymbolicLink();
+        return { kind, size, isLink, ...(sep === '/' && { access: { mode, uid, gid } }) };
+      } catch (error) {
+        return (error as NodeJS.ErrnoException).code === 'EACCES' ? { kind: 'other', size: 0 } : undefined;
+      }
     },
-    names: (path) => {
-      const real = resolve(folder, path);
-      if (!kindOf(real)?.isDirectory()) return undefined;
-      return readdirSync(real, { withFileTypes: true }).map((entry) => entry.name + (entry.isDirectory() ? '/' : ''));
-    },
+    list: (each) => readdirSync(native(each)),
+    read: (each) => readFileSync(native(each)),
   };
 }
+
+export const folderBeside = (path: string): Beside => besideIn(diskFolder(path));

@@ -1,6 +1,7 @@
 import { statSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
 import { syntaxErrorIn } from '../../../lab/rules/compose-files.ts';
+import { largestSource } from '../model/file-sizes.ts';
 import { stackName, type Stack } from '../model/index.ts';
 import { checkLimits } from '../model/limits.ts';
 import { withLineFeeds } from '../model/lines.ts';
@@ -12,7 +13,7 @@ import { readText } from '../../../cli/read-text.ts';
 /* Reads the files that `swarmbox rehearse` is given. One that can't be read ends the program with status 2. */
 
 /** The largest files that are read, in megabytes. */
-const limits = { 'stack file': 1, 'env file': 1, 'swarm description': 64 } as const;
+const limits = { 'stack file': largestSource / 1e6, 'env file': largestSource / 1e6, 'swarm description': 64 } as const;
 
 export function readInput(file: string, kind: keyof typeof limits): string {
   const refuse = (why: string): never => fail(terminalText(`${file}: ${why}`));

@@ -1,5 +1,5 @@
-import { isAlias, isMap, isNode, isScalar, isSeq, type Document, type Pair } from 'yaml';
-import { syntaxOf } from './parse.ts';
+import { isMap, isScalar, isSeq, type Document } from 'yaml';
+import { entriesOf, syntaxOf, withoutAlias, type YamlEntry } from './parse.ts';
 import { resolvedText, type Variables } from './resolved.ts';
 import type { Place, Stack, StackFile } from './types.ts';
 
@@ -44,40 +44,25 @@ function entryText(entry: unknown): string {
   return typeof first === 'string' || typeof first === 'number' ? `${first}:` : '';
 }
 
-/** A map's entry for a key: its own, or else one that a merge key (`<<`) brings in. */
-function pairIn(document: Document, node: unknown, key: string, seen = new Set<unknown>()): Pair | undefined {
-  if (seen.has(node)) return undefined;
-  seen.add(node);
-  if (isAlias(node)) return pairIn(document, node.resolve(document), key, seen);
-  if (isSeq(node)) return node.items.map((item) => pairIn(document, item, key, seen)).find(Boolean);
-  if (!isMap(node)) return undefined;
-  const named = (name: string) => node.items.find((each) => isScalar(each.key) && each.key.source === name);
-  return named(key) ?? pairIn(document, named('<<')?.value, key, seen);
-}
-
 /** Follows a path as far as the document has it. An entry of a list is found by its index or beginning: `8080:`. */
 function follow(document: Document, path: Path, variables: Variables): Found {
-  const textOf = (entry: unknown): string => entryText(isAlias(entry) ? entry.resolve(document) : entry);
+  const textOf = (entry: unknown): string => entryText(withoutAlias(document, entry));
   const begins = (text: string, start: string): boolean =>
     start !== '' && (text.startsWith(start) || resolvedText(text, variables).startsWith(start));
+  const entryIn = (parent: unknown, key: string | number): YamlEntry | undefined => {
+    for (const entry of entriesOf(document, parent))
+      if (isSeq(parent) && typeof key === 'string' ? begins(textOf(entry.value), key) : `${entry.step}` === `${key}`)
+        return entry;
+    return undefined;
+  };
   let node: unknown = document.contents;
   let found: Found = { depth: 0, offset: 0 };
   for (const [i, key] of path.entries()) {
-    if (isAlias(node)) node = node.resolve(document);
-    if (isMap(node)) {
-      const pair = pairIn(document, node, String(key));
-      if (!pair || !isScalar(pair.key)) break;
-      found = { depth: i + 1, offset: pair.key.range?.[0] ?? found.offset };
-      node = pair.value;
-    } else if (isSeq(node)) {
-      const entry = node.items.find((each, n) => (typeof key === 'number' ? n === key : begins(textOf(each), key)));
-      if (!isNode(entry)) break;
-      found = { depth: i + 1, offset: entry.range?.[0] ?? found.offset };
-      node = entry;
-    } else break;
+    const entry = entryIn(node, key);
+    if (!entry) return found;
+    found = { depth: i + 1, offset: entry.head.range?.[0] ?? found.offset };
+    node = withoutAlias(document, entry.value);
   }
-  if (found.depth < path.length) return found;
-  if (isAlias(node)) node = node.resolve(document);
   if (isSeq(node)) return { ...found, items: node.items.filter((each) => !isMap(each)).map(textOf) };
   return isScalar(node) ? { ...found, text: String(node.value) } : found;
 }

@@ -1,4 +1,5 @@
-import { CST, Document, Lexer, LineCounter, parseAllDocuments } from 'yaml';
+import { CST, Document, isAlias, isMap, isNode, isScalar, isSeq, Lexer, LineCounter, parseAllDocuments } from 'yaml';
+import type { Node } from 'yaml';
 import { parseYaml, type Dict } from '../../../lab/rules/compose-files.ts';
 
 /** A file's content as Docker reads it, before variables and validation. Empty if it isn't valid YAML. */
@@ -24,15 +25,46 @@ export function syntaxOf(text: string) {
   };
 }
 
+/** A key of a map or an entry of a list. */
+export interface YamlEntry {
+  readonly step: string | number;
+  /** The key, or the list's entry itself. */
+  readonly head: Node;
+  readonly value: unknown;
+  /** The map or list in which it's written, and whether it's the first or last entry there. */
+  readonly parent: Node;
+  readonly isFirst: boolean;
+  readonly isLast: boolean;
+}
+
+export const withoutAlias = (document: Document, node: unknown): unknown =>
+  isAlias(node) ? node.resolve(document) : node;
+
+/** The entries of a map or list. A map's own come before those that merge keys (`<<`) bring in, so the first one counts. */
+export function* entriesOf(document: Document, given: unknown, seen = new Set<unknown>()): Generator<YamlEntry> {
+  const parent = withoutAlias(document, given);
+  if (seen.has(parent) || !(isMap(parent) || isSeq(parent))) return;
+  seen.add(parent);
+  const all = isMap(parent)
+    ? parent.items.map(({ key, value }) => [isScalar(key) ? (key.source ?? '') : '', key, value] as const)
+    : parent.items.map((item, i) => [i, item, item] as const);
+  for (const [i, [step, head, value]] of all.entries())
+    if (isNode(head)) yield { step, head, value, parent, isFirst: i === 0, isLast: i === all.length - 1 };
+  for (const [step, , value] of all) {
+    const merged = step === '<<' ? withoutAlias(document, value) : undefined;
+    for (const each of isSeq(merged) ? merged.items : [merged]) yield* entriesOf(document, each, seen);
+  }
+}
+
 /** The comments in a YAML file, each with its `#`. A `#` within a value doesn't count. */
 export function commentsIn(text: string): { readonly offset: number; readonly text: string }[] {
   const comments = [];
-  let [offset, isScalar] = [0, false];
+  let [offset, isValue] = [0, false];
   for (const token of new Lexer().lex(text)) {
     // The lexer's markers aren't part of the text.
-    const isMarker: boolean = !isScalar && [CST.SCALAR, CST.DOCUMENT, CST.FLOW_END].some((each) => each === token);
-    if (!isScalar && token.startsWith('#')) comments.push({ offset, text: token.trimEnd() });
-    isScalar = isMarker && token === CST.SCALAR;
+    const isMarker: boolean = !isValue && [CST.SCALAR, CST.DOCUMENT, CST.FLOW_END].some((each) => each === token);
+    if (!isValue && token.startsWith('#')) comments.push({ offset, text: token.trimEnd() });
+    isValue = isMarker && token === CST.SCALAR;
     if (!isMarker) offset += token.length;
   }
   return comments;

@@ -4,7 +4,7 @@ import { webThread, workerCount } from '../../../threads/browser.ts';
 import { TwinError, type TwinFault } from '../../../twin/index.ts';
 import { LimitError } from './limits.ts';
 import { convertProject, type ConvertAnswer, type ConvertTask } from './project/convert-project.ts';
-import { besideIn, type GivenFiles, type ReadBlob } from './project/given-files.ts';
+import { givenBeside, type GivenFiles, type ReadBlob } from './project/given-files.ts';
 import { runRehearsal } from './rehearse.ts';
 import { besideOf } from './supply/index.ts';
 import type { TrialThreads } from './trials/runner.ts';
@@ -68,7 +68,7 @@ addEventListener('message', ({ data }: MessageEvent<AnyTask | { readonly run: Tr
   if ('project' in data) return answer(convertProject(data, readBlob).answer);
   const { files, beside = {}, opened, before, beforeBeside = {}, ...input } = data;
   const stacks = {
-    stack: { files, beside: besideIn({ texts: beside, opened }, readBlob) },
+    stack: { files, beside: givenBeside({ texts: beside, opened }, readBlob) },
     ...(before && { before: { files: before, beside: besideOf(beforeBeside) } }),
   };
   const onChanges = (changes: readonly ServiceChange[]): void => answer({ changes });

@@ -4,7 +4,7 @@ import { parse } from 'yaml';
 import { besideOf, rehearse } from '../../../../src/features/rehearsal/model/index.ts';
 import { withLines } from '../../../../src/features/rehearsal/model/project/add-lines.ts';
 import { convertProject } from '../../../../src/features/rehearsal/model/project/convert-project.ts';
-import { besideIn } from '../../../../src/features/rehearsal/model/project/given-files.ts';
+import { givenBeside } from '../../../../src/features/rehearsal/model/project/given-files.ts';
 import { keepEdits } from '../../../../src/features/rehearsal/model/project/keep-edits.ts';
 import type { Task } from '../../../../src/features/rehearsal/model/worker.ts';
 import { archiveOf } from '../../../../src/features/rehearsal/ui/state/archive.ts';
@@ -191,7 +191,7 @@ test('a Compose file is converted first, and a stack file is rehearsed with the 
   const { rehearsed, open, readBlob } = page();
   await open({ 'stack.yml': stack, '.env': 'A=1' });
   expect(rehearsed).toMatchObject([{ files: [{ text: stack }], engine: 29 }]);
-  expect(besideIn(rehearsed[0]!, readBlob).file('.env')?.content).toBe('A=1');
+  expect(givenBeside(rehearsed[0]!, readBlob).file('.env')?.content).toBe('A=1');
 });
 
 test.each([

@@ -1,5 +1,6 @@
-import { isAlias, isMap, isNode, isScalar, isSeq, LineCounter, parseAllDocuments } from 'yaml';
+import { isCollection, isNode, type Node } from 'yaml';
 import type { Origin, Path } from '../../../../lab/rules/compose-project.ts';
+import { entriesOf, syntaxOf } from '../parse.ts';
 import { textIn } from './folder.ts';
 import type { Folder } from './types.ts';
 
@@ -25,37 +26,27 @@ const MOST_ENTRIES = 100_000;
 export function indexSources(folder: Folder, files: readonly string[]): Map<string, Written> {
   const index = new Map<string, Written>();
   for (const file of files) {
-    const lineCounter = new LineCounter();
-    const text = (textIn(folder.read(file)) ?? '').replaceAll('\r\n', '\n');
-    for (const [document, parsed] of parseAllDocuments(text, { lineCounter, uniqueKeys: false }).entries()) {
+    const { document: first, others, lineAt } = syntaxOf((textIn(folder.read(file)) ?? '').replaceAll('\r\n', '\n'));
+    for (const [document, parsed] of [first, ...others].entries()) {
       const seen = new Map<unknown, Written>();
-      const add = (node: unknown, path: Path, above: string, beside = ''): void => {
-        const line = lineCounter.linePos((isNode(node) ? node.range?.[0] : 0) ?? 0).line;
-        const written = seen.get(node) ?? { file, document, path, line, above, beside };
+      const add = (node: Node | null, path: Path, above: string, beside = ''): void => {
+        const written = seen.get(node) ?? { file, document, path, line: lineAt(node?.range?.[0]), above, beside };
         seen.set(node, written);
         if (!index.has(keyOf({ file, document, path }))) index.set(keyOf({ file, document, path }), written);
       };
-      const visit = (given: unknown, path: Path): void => {
+      const visit = (node: unknown, path: Path): void => {
         if (index.size > MOST_ENTRIES || path.length > 12) return;
-        const node = isAlias(given) ? given.resolve(parsed) : given;
-        if (!isMap(node) && !isSeq(node)) return;
-        const entries = isMap(node)
-          ? node.items.map(({ key, value }) => [isScalar(key) ? String(key.value) : '', key, value] as const)
-          : node.items.map((item, i) => [i, item, item] as const);
-        for (const [i, [step, head, value]] of entries.entries()) {
-          const [first, own] = [head, value].map((each) => (isNode(each) ? each : undefined));
-          const isLeaf = !isMap(own) && !isSeq(own);
+        for (const { step, head, value, parent, isFirst, isLast } of entriesOf(parsed, node)) {
+          const leaf = isNode(value) && !isCollection(value) ? value : undefined;
           const above = joined(
-            i === 0 ? node.commentBefore : '',
-            first?.commentBefore,
-            isLeaf && own !== first ? own?.commentBefore : '',
-            i === entries.length - 1 ? node.comment : '',
+            isFirst ? parent.commentBefore : '',
+            head.commentBefore,
+            leaf === head ? '' : leaf?.commentBefore,
+            isLast ? parent.comment : '',
           );
-          add(head, [...path, step], above, joined(isLeaf ? own?.comment : '', own === first ? '' : first?.comment));
+          add(head, [...path, step], above, joined(leaf?.comment, value === head ? '' : head.comment));
           if (step !== '<<') visit(value, [...path, step]);
         }
-        for (const [step, , value] of entries)
-          if (step === '<<') for (const each of isSeq(value) ? value.items : [value]) visit(each, path);
       };
       add(parsed.contents, [], joined(parsed.commentBefore, parsed.comment));
       visit(parsed.contents, []);

@@ -10,6 +10,8 @@ export interface Entry {
   readonly kind: 'file' | 'directory' | 'other';
   /** Bytes. */
   readonly size: number;
+  /** The other fields are about what the link leads to. */
+  readonly isLink?: boolean;
   /** Unknown for a file that was dropped on a page. */
   readonly access?: { readonly mode: number; readonly uid: number; readonly gid: number };
 }

@@ -5,7 +5,8 @@ import { say, text } from '../../../../i18n/text.ts';
 import { variablesIn } from '../env-file.ts';
 import { dataOf } from '../parse.ts';
 import { textsIn } from '../resolved.ts';
-import { labText, projectFolder, type GivenFiles, type ReadBlob } from './given-files.ts';
+import { labText } from '../supply/index.ts';
+import { projectFolder, type GivenFiles, type ReadBlob } from './given-files.ts';
 import { keepEdits } from './keep-edits.ts';
 
 /* A conversion as the page needs it: with what can be chosen, and with the user's edits of the last result. */
@@ -102,7 +103,7 @@ export function convertProject({ project, base, edited }: ConvertTask, read: Rea
     if (unreadable[0] !== undefined) return { ok: false, message: say(texts.unreadable, { path: unreadable[0] }) };
     if (!made.ok) return made;
     const { 'stack.yml': next = '', ...others } = Object.fromEntries(
-      made.files.map(({ path, content }) => [path, typeof content === 'string' ? content : labText(content)]),
+      made.files.map(({ path, content }) => [path, labText(content)]),
     );
     const merged = keepEdits(base, edited, next);
     if (!merged) return { ok: false, message: texts.invalid };

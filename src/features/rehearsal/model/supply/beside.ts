@@ -1,3 +1,8 @@
+import { absolute } from '../../../../lab/rules/compose-project.ts';
+import { bytesOf, folderOf, textIn } from '../convert/folder.ts';
+import type { Content, Folder } from '../convert/types.ts';
+import { largestFile } from '../file-sizes.ts';
+
 /** A file beside a stack file. */
 export interface FileBeside {
   readonly content: string;
@@ -13,18 +18,32 @@ export interface Beside {
   readonly names: (path: string) => readonly string[] | undefined;
 }
 
-/** A folder with these files, by their paths. */
-export function besideOf(files: Readonly<Record<string, string>>): Beside {
-  const names = Object.keys(files);
+/** A lab's files are texts, so a binary one gets a character for each byte. */
+export const labText = (content: Content): string =>
+  textIn(content) ?? Array.from(bytesOf(content), (byte) => String.fromCharCode(byte & 0x7f)).join('');
+
+/** A folder as a lab gets it. A file that is too large or can't be read counts as missing. */
+export function besideIn(folder: Folder): Beside {
+  const at = (path: string): string => absolute(folder.directory, path);
   return {
-    file: (path) => {
-      const content = Object.hasOwn(files, path) ? files[path] : undefined;
-      return content === undefined ? undefined : { content, mode: content.startsWith('#!') ? 0o755 : 0o644 };
+    file(path) {
+      const entry = folder.entry(at(path));
+      if (entry?.kind !== 'file' || entry.size > largestFile) return undefined;
+      const content = labText(folder.read(at(path)));
+      return { content, mode: (entry.access?.mode ?? (content.startsWith('#!') ? 0o755 : 0o644)) & 0o777 };
     },
-    names: (path) => {
-      const start = path === '.' ? '' : `${path}/`;
-      const inside = names.filter((name) => name.startsWith(start)).map((name) => name.slice(start.length));
-      return inside.length > 0 ? [...new Set(inside.map((name) => name.replace(/\/.*/, '/')))] : undefined;
+    names(path) {
+      if (folder.entry(at(path))?.kind !== 'directory') return undefined;
+      const names = folder.list(at(path)).map((name) => {
+        const { kind, isLink } = folder.entry(at(`${path}/${name}`)) ?? {};
+        // A link may lead anywhere, also in a circle.
+        return kind === 'directory' && !isLink ? `${name}/` : name;
+      });
+      // A page that has no files has no folder either.
+      return names.length > 0 || folder.isRealPath ? names : undefined;
     },
   };
 }
+
+/** A folder with these files, by their paths. */
+export const besideOf = (files: Readonly<Record<string, string>>): Beside => besideIn(folderOf('', files));

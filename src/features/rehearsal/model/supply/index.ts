@@ -1,4 +1,4 @@
-export { besideOf, type Beside } from './beside.ts';
+export { besideIn, besideOf, labText, type Beside } from './beside.ts';
 export { clientFilesOf, writeClientFiles, type ClientFile } from './client-files.ts';
 export { folder, write } from './files.ts';
 export { hostsFor, nodesToSpread } from './nodes.ts';

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { writeResult } from '../../../../../src/bin/shared/result-folder.ts';
+import { writeResult } from '../../../../../src/features/rehearsal/cli/result-folder.ts';
 import { withoutLoaded } from '../../../../../src/features/rehearsal/model/convert/output/variables-file.ts';
 import { shellTemplate } from '../../../../../src/features/rehearsal/model/convert/templates.ts';
 import { underCompose } from '../../../../../src/features/rehearsal/model/convert/variables.ts';

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join, sep } from 'node:path';
-import type { Content, OutputFile } from '../../features/rehearsal/model/convert/index.ts';
+import type { Content, OutputFile } from '../model/convert/index.ts';
 
 /* The folder that `swarmbox convert` writes. It may replace its own earlier result, but nothing that a person has touched. */
 
