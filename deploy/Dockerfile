@@ -5,10 +5,12 @@ FROM node:26-alpine
 WORKDIR /opt/swarmbox
 COPY package.json LICENSE NOTICE ./
 COPY scripts/swarmbox.mjs scripts/
+COPY scripts/setup/node-version.mjs scripts/setup/
 COPY lib lib
 COPY dist dist
-RUN chmod -R a+rX . && chmod a+x scripts/swarmbox.mjs \
- && ln -s /opt/swarmbox/scripts/swarmbox.mjs /usr/local/bin/swarmbox \
+# The script's first line needs `env -S`, which BusyBox lacks.
+RUN printf '#!/bin/sh\nexec node -- /opt/swarmbox/scripts/swarmbox.mjs "$@"\n' > /usr/local/bin/swarmbox \
+ && chmod -R a+rX . && chmod a+rx /usr/local/bin/swarmbox \
  && mkdir /data && chown node:node /data
 
 # The database is /data/swarmbox-class.db. A new volume takes its owner from this folder.
