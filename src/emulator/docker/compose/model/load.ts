@@ -94,7 +94,7 @@ export class Loader {
       const files = paths.map((path) => this.parse(path));
       const included = this.merge(files, { ...scope, directory, projectDirectory: directory, variables }, including);
       const sections = [...fieldsOf(included)].filter(
-        ([key]) => key === 'services' || resourceKinds.some((kind) => kind === key),
+        ([key]) => key === 'services' || key === 'jobs' || resourceKinds.some((kind) => kind === key),
       );
       whole = composeFile.merge(untagged(withFields(own, sections)), whole);
     }

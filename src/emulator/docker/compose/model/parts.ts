@@ -9,6 +9,7 @@ export interface Source extends Pick<Origin, 'file' | 'document' | 'directory' |
   /** The folder of the project or included project. Only for a file of `extends` does it differ from `directory`. */
   readonly projectDirectory: string;
   readonly resolvesPaths: boolean;
+  readonly readsNewerKeys: boolean;
   readonly warn: (message: string) => void;
 }
 

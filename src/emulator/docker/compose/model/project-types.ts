@@ -53,6 +53,7 @@ export interface Dependency {
 export type Attachment = Keys<'interface_name' | 'ipv4_address' | 'ipv6_address' | 'mac_address', string> &
   Keys<'aliases' | 'link_local_ips', Texts> &
   Keys<'priority' | 'gw_priority', number> &
+  Keys<'use_service_name_alias', false> &
   Keys<'driver_opts', Named<string>>;
 
 export interface Build
@@ -138,7 +139,7 @@ export interface Service
       'restart' | 'pull_policy' | 'stop_grace_period' | 'stop_signal' | 'mac_address' | 'cpuset' | 'isolation',
       string
     >,
-    Keys<'network_mode' | 'ipc' | 'pid' | 'uts' | 'userns_mode' | 'cgroup' | 'cgroup_parent', string>,
+    Keys<'network_mode' | 'ipc' | 'pid' | 'uts' | 'userns_mode' | 'cgroup' | 'cgroup_parent' | 'umask', string>,
     Keys<'mem_limit' | 'mem_reservation' | 'memswap_limit' | 'mem_swappiness' | 'shm_size', string>,
     Keys<'scale' | 'cpus' | 'cpu_count' | 'cpu_percent' | 'cpu_shares' | 'oom_score_adj' | 'pids_limit', number>,
     Keys<'cpu_period' | 'cpu_quota' | 'cpu_rt_period' | 'cpu_rt_runtime', number>,
@@ -211,6 +212,7 @@ interface Model {
 export interface ComposeProject extends Extensible {
   readonly name: string;
   readonly services: Named<Service>;
+  readonly jobs?: Named<unknown>;
   /** Always has `default`. */
   readonly networks: Named<Network>;
   readonly volumes: Named<Volume>;

@@ -59,7 +59,15 @@ function resolve(reading: Reading, request: ProjectRequest): ResolvedProject {
   const files = paths.map((path) => loader.parse(path));
   const name = projectName(request.name || found.get('COMPOSE_PROJECT_NAME'), writtenName(files, found), directory);
   const variables = new Map([...found, ['COMPOSE_PROJECT_NAME', name]]);
-  const scope = { directory, projectDirectory: directory, variables, resolvesPaths, warn: reading.warn };
+  const { readsNewerKeys = false } = request;
+  const scope = {
+    directory,
+    projectDirectory: directory,
+    variables,
+    resolvesPaths,
+    readsNewerKeys,
+    warn: reading.warn,
+  };
   const root = loader.merge(files, scope);
   const whole = projectOf(root, name, scope);
 

@@ -1,6 +1,19 @@
 import { changeField, textAt } from './parts.ts';
 import { service } from './service.ts';
-import { embedded, expanded, list, map, refined, refuseKeys, replaced, struct, text, type Shape } from './shapes.ts';
+import {
+  embedded,
+  expanded,
+  extension,
+  list,
+  map,
+  newer,
+  refined,
+  refuseKeys,
+  replaced,
+  struct,
+  text,
+  type Shape,
+} from './shapes.ts';
 import { stringAs, withoutExternalName } from './short-forms.ts';
 import { all, count, firstOf, flag, labels, oneOrMore, optionalFlag, path, texts } from './values.ts';
 
@@ -57,6 +70,8 @@ export const composeFile: Shape = struct({
   version: { ...text, show: () => undefined },
   name: text,
   services: section(service),
+  // `up` starts none of them and no service can depend on one, so only their names matter.
+  jobs: newer(section(extension)),
   networks: resources(network),
   volumes: resources(volume),
   ...all('secrets configs', resources(file)),

@@ -8,6 +8,7 @@ import {
   list,
   map,
   mustBe,
+  newer,
   refined,
   replaced,
   struct,
@@ -77,6 +78,7 @@ const attachment = struct({
   link_local_ips: uniqueTexts,
   mac_address: text,
   priority: count,
+  use_service_name_alias: newer({ ...optionalFlag, show: (value) => (value === false ? value : undefined) }),
 });
 
 const port = struct({
@@ -244,6 +246,7 @@ export const service: Shape = struct({
   tmpfs: oneOrMore(list(text, (entry) => textOf(entry).replace(/:.*/, ''))),
   tty: flag,
   ulimits,
+  umask: newer(expanded(textOrNumber, (part) => (part.content === null ? derived(part, '') : part))),
   use_api_socket: flag,
   ...all('user userns_mode uts', text),
   volumes: list(mount, firstOf('target')),

@@ -30,6 +30,8 @@ export interface Shape {
   readonly show: (value: Value, format: Format) => Value | undefined;
   /** What JSON has where the value is absent. */
   readonly absentInJson?: Value;
+  /** Whether its key is refused unless the reader `readsNewerKeys`. */
+  readonly isNewer?: boolean;
 }
 
 const isList = (value: Value | undefined): value is readonly Value[] => Array.isArray(value);
@@ -93,6 +95,13 @@ export const refined = (shape: Shape, refine: (part: Part) => Part): Shape => ({
   read: (part) => refine(shape.read(part)),
 });
 
+/** A key of the Compose specification that the emulated version doesn't know yet. It's never printed. */
+export const newer = (shape: Shape): Shape => ({
+  ...shape,
+  isNewer: true,
+  show: (value, format) => (format === 'model' ? shape.show(value, format) : undefined),
+});
+
 export const replaced = (shape: Shape): Shape => ({ ...shape, merge: (_, over) => over });
 
 /** Lists are joined, without repeating an entry. With `keyOf`, an entry replaces an earlier one with the same key. */
@@ -137,8 +146,8 @@ export const map = (entry: Shape): Shape => ({
   },
 });
 
-/** The value of an `x-…` key. */
-const extension: Shape = {
+/** A value that isn't checked, such as that of an `x-…` key. */
+export const extension: Shape = {
   read: (part) => part,
   merge(base, over) {
     if (hasFields(base) && hasFields(over)) return map(extension).merge(base, over);
@@ -165,7 +174,9 @@ export function struct(fields: Readonly<Record<string, Shape>>, required: readon
     read(part) {
       if (part.content === null && required.length === 0) return part;
       if (!hasFields(part)) mustBe('mapping', part);
-      refuseKeys(part, (key) => shapes.has(key) || key.startsWith('x-'));
+      const isKnown = (key: string): boolean =>
+        shapes.has(key) && (!shapeOf(key).isNewer || part.source.readsNewerKeys);
+      refuseKeys(part, (key) => isKnown(key) || key.startsWith('x-'));
       const missing = required.filter((key) => !partAt(part, key));
       const problem = `missing ${missing.length > 1 ? 'properties' : 'property'} ${quotedList(missing)}`;
       return { ...mapFields(part, (field, key) => readField(shapeOf(key), field)), ...(missing[0] && { problem }) };

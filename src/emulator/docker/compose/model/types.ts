@@ -39,6 +39,8 @@ export interface ProjectRequest {
   readonly resolvesPaths?: boolean;
   /** False for `--no-consistency`. */
   readonly checksConsistency?: boolean;
+  /** True: unlike the emulated version, it accepts the specification's `jobs`, `umask` and `use_service_name_alias`. */
+  readonly readsNewerKeys?: boolean;
   /** Changes the interpolated documents of each file before they are checked. They lose their tags and origins. */
   readonly rewrite?: (documents: readonly Value[]) => Value[];
 }

@@ -1,7 +1,8 @@
 import { say, type Text, type Values } from '../../../../i18n/text.ts';
 import { withoutUnused } from '../../../../lab/rules/compose-project.ts';
 import { withoutSecrets } from '../../../../sharing/secrets/index.ts';
-import { projectIn, relative } from './folder.ts';
+import { largestSource } from '../file-sizes.ts';
+import { isTooLarge, projectIn, relative } from './folder.ts';
 import { guideText } from './output/advice.ts';
 import { labelCommands, networkCommands } from './output/commands.ts';
 import { freeTextIn, linesOf } from './output/free-text.ts';
@@ -123,6 +124,8 @@ export function convert(folder: Folder, given: Options = {}): Conversion | Refus
   if (registry !== undefined && !/^[a-z\d][a-z\d.-]*(:\d+)?(\/[a-z\d][a-z\d._-]*)*$/.test(registry))
     return refusal(refusalWords.registry);
   const read = projectIn(folder, options);
+  const large = read.filesRead.find((path) => isTooLarge(folder, path));
+  if (large) return refusal(refusalWords.tooLarge, { name: relative(folder.directory, large), n: largestSource / 1e6 });
   if (!read.ok) {
     const message = withoutSecrets(read.message.replaceAll(`${folder.directory}/`, ''));
     const missingFile = read.missingFile && relative(folder.directory, read.missingFile);

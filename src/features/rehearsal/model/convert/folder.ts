@@ -7,6 +7,7 @@ import {
 } from '../../../../lab/rules/compose-project.ts';
 import { isWithin } from '../../../../lab/rules/workloads.ts';
 import { decodeText, textOfFile } from '../../../../text/text-file.ts';
+import { largestSource } from '../file-sizes.ts';
 import type { Content, Folder, Options } from './types.ts';
 
 /** Stand-ins for paths that a page can't know. The root is deep, so that `..` stays inside it. */
@@ -76,6 +77,9 @@ export function filesBelow(folder: Folder, path: string, most: number): string[]
   return found.sort();
 }
 
+export const isTooLarge = (folder: Folder, path: string): boolean => (folder.entry(path)?.size ?? 0) > largestSource;
+
+/** The reading ends at a file that `isTooLarge`, which is then the last of `filesRead`. */
 export function projectIn(folder: Folder, options: Options): ProjectResult {
   const { directory } = folder;
   const files: ProjectFiles = {
@@ -84,6 +88,7 @@ export function projectIn(folder: Folder, options: Options): ProjectResult {
       return kind === 'other' ? undefined : kind;
     },
     read(path) {
+      if (isTooLarge(folder, path)) throw new Error(`${path} is too large`);
       const content = folder.read(path);
       return typeof content === 'string' ? content : textOfFile(content);
     },
@@ -95,5 +100,6 @@ export function projectIn(folder: Folder, options: Options): ProjectResult {
     envFiles: options.envFiles ?? [],
     profiles: options.profiles ?? [],
     searchesParents: false,
+    readsNewerKeys: true,
   });
 }

@@ -1,14 +1,13 @@
 import { textIn } from '../../../../ui/controls/read-text-file.ts';
 import { EncodingError } from '../../../../text/text-file.ts';
 import { variablesIn } from '../../model/env-file.ts';
+import { largestSource } from '../../model/file-sizes.ts';
 import { defaultCompose, emptyDraft, missingInput, normalized, type Draft } from './draft.ts';
 import { asProject, asStack, seemsCompose, stackFileIn } from './kinds.ts';
 
 /* What becomes of the files and folders that are chosen or dropped. A folder's files are listed, but not read. */
 
 export const mostFiles = 10_000;
-/** In bytes. A larger text is a mistake, and would make the page slow. */
-const largestText = 1_000_000;
 
 /** Folders of tools and packages, which have most of a project's files and none that a deployment reads. */
 const skipped =
@@ -80,7 +79,7 @@ export async function droppedFolder(dropped: readonly FileSystemEntry[]): Promis
 }
 
 /** Rejects with an OpenError. */
-export async function textOf(file: Blob, name: string, largest = largestText): Promise<string> {
+export async function textOf(file: Blob, name: string, largest = largestSource): Promise<string> {
   if (/\.(zip|tar|t?gz)$/i.test(name)) throw new OpenError('archive', name);
   if (file.size > largest) throw new OpenError('tooLarge', name);
   try {
@@ -124,7 +123,7 @@ export async function withFolder(draft: Draft, folder: OpenedFolder): Promise<Dr
 export async function withFiles(draft: Draft, files: readonly File[], tab: string): Promise<Draft> {
   const [only] = files.length === 1 ? files : [];
   if (only && tab === 'swarm')
-    return { ...draft, swarm: await textOf(only, only.name, 128 * largestText), target: 'imported' };
+    return { ...draft, swarm: await textOf(only, only.name, 128 * largestSource), target: 'imported' };
   const read = await Promise.all(
     files.map(async (file) => [file.name, normalized(await textOf(file, file.name))] as const),
   );

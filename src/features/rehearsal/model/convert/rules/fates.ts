@@ -26,7 +26,7 @@ const all = <const K extends string>(fate: Fate, ...keys: K[]): Record<K, Fate> 
 export const fates = {
   project: {
     ...all('rewritten', 'name', 'services', 'networks', 'volumes', 'secrets', 'configs'),
-    ...all('decision', 'models'),
+    ...all('decision', 'models', 'jobs'),
   } satisfies Fates<ComposeProject>,
   service: {
     ...all('kept', 'hostname', 'user', 'working_dir', 'init', 'read_only', 'stdin_open', 'tty', 'stop_signal'),
@@ -42,7 +42,7 @@ export const fates = {
     ...all('decision', 'dns_opt', 'external_links', 'annotations', 'storage_opt', 'blkio_config', 'use_api_socket'),
     ...all('decision', 'cpuset', 'cpu_count', 'cpu_percent', 'cpu_shares', 'cpu_period', 'cpu_quota', 'cpu_rt_period'),
     ...all('decision', 'cpu_rt_runtime', 'memswap_limit', 'mem_swappiness', 'oom_kill_disable', 'models', 'provider'),
-    ...all('decision', 'pre_start', 'post_start', 'pre_stop'),
+    ...all('decision', 'pre_start', 'post_start', 'pre_stop', 'umask'),
   } satisfies Fates<Service>,
   deploy: {
     ...all('kept', 'mode', 'replicas', 'endpoint_mode', 'labels', 'update_config', 'rollback_config', 'placement'),
@@ -69,6 +69,7 @@ export const fates = {
     ...all('rewritten', 'aliases'),
     ...all('dropped', 'priority', 'gw_priority'),
     ...all('decision', 'ipv4_address', 'ipv6_address', 'mac_address', 'link_local_ips', 'interface_name'),
+    ...all('decision', 'use_service_name_alias'),
   } satisfies Fates<Attachment>,
   network: {
     ...all('kept', 'internal', 'attachable', 'labels'),

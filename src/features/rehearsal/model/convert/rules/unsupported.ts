@@ -85,6 +85,8 @@ export function decideUnsupported(plan: Plan): void {
           group.add(other);
     return group;
   };
+  const jobs = Object.keys(project.jobs ?? {}).join(', ');
+  if (jobs) plan.decide('triggered-jobs', ['jobs'], { id: 'jobs', choices: ['omitted'], values: { names: jobs } });
   for (const [name, spec] of services) {
     if (outside.has(name)) continue;
     const all = unsupportedIn(project, spec);

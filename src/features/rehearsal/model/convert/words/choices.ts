@@ -7,6 +7,10 @@ export const choiceWords = {
     "Keep running it with Compose on its server, attached to the stack's networks.",
   ),
   without: text('이 설정 없이 스웜에서 실행해요.', 'Run it on the swarm without that.'),
+  omitted: text(
+    '스택에서 빼요. 실행은 cron과 docker service create --mode replicated-job 등으로 직접 하세요.',
+    'Leave them out. You run them yourself, for example with cron and docker service create --mode replicated-job.',
+  ),
   image: text(
     '마운트를 빼고 이미지에 든 파일을 써요. Dockerfile이 같은 경로에 복사해야 해요.',
     "Remove the mount and use the image's files. The Dockerfile has to copy them to the same path.",

@@ -51,6 +51,17 @@ export const projectWords = {
     ),
     lesson: 'stacks#compose-keys',
   },
+  'triggered-jobs': {
+    what: text(
+      '정해진 시각이나 필요할 때만 실행하는 잡은 스택에 넣을 수 없어요: {names}',
+      "A stack can't run jobs on a schedule or on demand: {names}.",
+    ),
+    why: text(
+      '스택에 넣은 잡은 배포할 때마다 실행되고, 그 밖에는 실행되지 않거든요.',
+      "A stack's jobs run with every deployment, and at no other time.",
+    ),
+    lesson: 'jobs#again',
+  },
   unenforced: {
     what: text('이 제한은 더 이상 적용되지 않아요: {names}', 'No longer restrained by {names}.'),
     why: text(

@@ -2,6 +2,10 @@ import { text } from '../../../../../i18n/text.ts';
 
 export const refusalWords = {
   unreadable: text('Compose가 이 프로젝트를 읽지 못해요: {message}', "Compose can't read this project: {message}"),
+  tooLarge: text(
+    '{name} 파일이 {n}MB를 넘어요. Compose 파일과 env 파일은 {n}MB까지 읽어요.',
+    '{name} is larger than {n} MB, the limit for Compose files and env files.',
+  ),
   empty: text('이 프로젝트에는 서비스가 없어요.', 'This project has no services.'),
   profiles: text(
     '모든 서비스가 프로필에 속해 있어요. 변환할 프로필을 고르세요: {names}',
