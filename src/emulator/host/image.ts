@@ -88,6 +88,8 @@ export interface OwnImage {
   readonly startsIn?: number;
   /** The status with which it ends by itself, and the seconds between its first answer and that end (0). */
   readonly exit?: { readonly status: number; readonly after?: number };
+  /** The services in whose tasks it ends with status 0 once it has started. */
+  readonly jobs?: readonly string[];
   /** All tags that exist; any when absent. */
   readonly tags?: readonly string[];
   /** Makes it a release of the built-in web application instead of a stand-in. Only `tags` and `startsIn` apply then. */

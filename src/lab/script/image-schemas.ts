@@ -73,6 +73,10 @@ export const imageSchema = z.strictObject({
     }),
     'Makes it exit on its own.',
   ),
+  jobs: optional(
+    listOf(z.string(), phrase('wanted.services')),
+    'The services in whose tasks it exits with 0 once it has started, as a migration does.',
+  ),
   tags: optional(listOf(z.string(), phrase('wanted.tags')), 'The tags that exist. By default, any tag can be pulled.'),
   webApp: optional(
     webApp,

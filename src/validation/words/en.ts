@@ -21,6 +21,7 @@ export const mistakes = {
     object: 'must be an object ({example})',
     ports: 'must be a port or a list of ports',
     tags: 'must be a list of tags',
+    services: 'must be a list of service names',
     version: 'must be 1, the version of this format',
     type: 'must be {type}',
   },

@@ -18,6 +18,7 @@ export const mistakes: typeof en.mistakes = {
     object: '{example}처럼 쓴 객체여야 해요',
     ports: '포트 번호나 포트 번호의 목록이어야 해요',
     tags: '태그의 목록이어야 해요',
+    services: '서비스 이름의 목록이어야 해요',
     version: '이 형식의 버전인 1이어야 해요',
     type: '{type|이어야/여야} 해요',
   },

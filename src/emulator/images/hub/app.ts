@@ -26,6 +26,7 @@ export function appOf(
   }: { readonly log?: string; readonly exit?: number; readonly own?: OwnImage | undefined } = {},
 ): App {
   const isStandIn = !facts?.entrypoint && !facts?.cmd;
+  const isJob = own.jobs?.includes(use?.labels['com.docker.swarm.service.name'] ?? '');
   return {
     name,
     version,
@@ -45,6 +46,6 @@ export function appOf(
       use?.health.length === 0 &&
       Object.keys(own).length === 0 &&
       !Object.keys(use.labels).some((label) => /^com\.docker\.(swarm|compose)\./.test(label)),
-    own,
+    own: isJob ? { ...own, exit: { status: 0 } } : own,
   };
 }

@@ -16,7 +16,7 @@ import { hideValuesIn } from './hiding/messages.ts';
 import { publicScript } from './hiding/script.ts';
 import { checkLimits, checkTasks } from './limits.ts';
 import { readFiles, withLineFeeds, type ReadFiles } from './lines.ts';
-import { entriesIn, resolvedFiles } from './resolved.ts';
+import { entriesIn, mappingIn, resolvedFiles } from './resolved.ts';
 import { rehearsalLab, StackLab, type Deployed } from './stack-lab.ts';
 import { isOwn, nodesToSpread, type Beside } from './supply/index.ts';
 import { headerFor } from './swarm.ts';
@@ -62,7 +62,9 @@ export class RehearsalSetup {
     const contents = [...next, ...(running ?? [])];
     const { hosts, managers, cpus, memory, startsIn } = this.assumptions;
     this.ownImages = ownImages(contents);
-    const images = Object.fromEntries(this.ownImages.map((name): [string, OwnImage] => [name, { startsIn }]));
+    const jobs = jobsIn(contents).map((service) => `${input.name}_${service}`);
+    const behavior: OwnImage = { startsIn, ...(jobs.length > 0 && { jobs }) };
+    const images = Object.fromEntries(this.ownImages.map((name) => [name, behavior]));
     const least = input.assumptions?.hosts ?? Math.max(hosts, nodesToSpread(running ?? next));
     const size = { hosts: least, managers, cpus, memory: memory * 1024 ** 3 };
     this.twin = input.swarm === undefined ? undefined : twinOf(input.swarm, { keepValues: true });
@@ -136,4 +138,12 @@ function ownImages(contents: readonly Plain[]): string[] {
     return isOwn(image) || isStandIn(name) ? [name] : [];
   });
   return [...new Set(images)].filter((name) => describable.test(name));
+}
+
+/** The services that are jobs. Their own images would otherwise run for ever, as a server's do. */
+function jobsIn(contents: readonly Plain[]): string[] {
+  const services = entriesIn(contents, 'services');
+  return [
+    ...new Set(services.flatMap(([name, { deploy }]) => (/job$/.test(String(mappingIn(deploy)['mode'])) ? name : []))),
+  ];
 }

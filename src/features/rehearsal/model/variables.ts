@@ -107,6 +107,8 @@ export function fillVariables({
   const isMissing = (name: string): boolean => !Object.hasOwn(given, name) && !ofShell.test(name);
   const isNeeded = ({ name, ifUnset, mayBeText }: VariableUse): boolean =>
     !mayBeText && /refuses|empty/.test(ifUnset) && isMissing(name);
+  // A converted stack holds its images by their real digests. Only a copy of the real swarm has any of those.
+  const isUnknownDigest = (name: string): boolean => name.startsWith('STACK_DIGEST_') && swarm === undefined;
   const isDeployingShell = (before ?? swarm) !== undefined && !earlier.some(isNeeded);
   const isExact = (name: string): boolean =>
     isDeployingShell && !earlier.some((use) => use.name === name && !use.mayBeText);
@@ -137,7 +139,7 @@ export function fillVariables({
   return {
     values: Object.fromEntries([
       ...assumed.filter(({ source }) => source !== 'unset').map(({ name, value }) => [name, value] as const),
-      ...Object.entries(given).filter(([name]) => used.has(name) && !ofClient.test(name)),
+      ...Object.entries(given).filter(([name]) => used.has(name) && !ofClient.test(name) && !isUnknownDigest(name)),
     ]),
     assumed,
     unset: uses

@@ -16,6 +16,8 @@ export const movingTags = perService((context, service, { image = '' }) => {
   const name = image.replace(/^.*\//, '');
   // Only the shell that deploys the stack knows the version.
   if (guessAt(context, service, 'image')) return [];
+  // A converted stack's digest is empty until DEPLOY.md has recorded it on the server.
+  if (/\$\{STACK_DIGEST_\w+:-\}$/.test(context.lines.textOf(['services', service, 'image']) ?? '')) return [];
   if (image.includes('@') || (name.includes(':') && !name.endsWith(':latest'))) return [];
   const what = {
     ko: '{service}의 이미지에 버전이 고정돼 있지 않아서, 파일이 그대로여도 배포할 때마다 버전이 바뀔 수 있어요.',
