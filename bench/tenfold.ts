@@ -10,7 +10,7 @@ import { mkdirSync, mkdtempDisposableSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { convert, folderOf } from '../src/features/rehearsal/model/convert/index.ts';
+import { convertProject } from '../src/features/rehearsal/model/project/convert-project.ts';
 import { lessonFinder } from '../src/features/classroom/cli/lesson-finder.ts';
 import { exportClass, importClass } from '../src/features/classroom/model/archive.ts';
 import { writeHandIn } from '../src/features/classroom/model/hand-in-file.ts';
@@ -120,9 +120,10 @@ async function listTasks(lab: Lab): Promise<void> {
 }
 
 function download(files: Files): void {
-  const conversion = convert(folderOf('shop', files), { registry: 'ghcr.io/team' });
-  if (!conversion.ok) throw new Error(conversion.message.en);
-  archiveOf(conversion, '', 'key');
+  const project = { directory: 'shop', texts: files, options: { registry: 'ghcr.io/team' } };
+  const { result } = convertProject({ project, base: '', edited: '' }, () => new Uint8Array()).answer;
+  if (!result.ok) throw new Error(result.message.en);
+  for (const part of ['public', 'private'] as const) archiveOf(result, result.stack, part);
 }
 
 const inProject = (files: Files): Files =>

@@ -112,7 +112,10 @@ export const stops: Readonly<Record<string, Stop>> = {
     await expect(example).toBeVisible();
     await visit.shoot('rehearsal-start');
     await example.click();
-    await visit.page.locator('.conversion_choices button').first().click();
+    const questions = visit.page.locator('.conversion_choices');
+    await expect(questions.first()).toBeVisible();
+    await visit.shoot('rehearsal-questions');
+    for (const i of [0, 1]) await questions.nth(i).getByRole('button').first().click();
     const watch = visit.page.getByRole('button', { name: w.watch.open });
     await expect(watch.first()).toBeEnabled({ timeout: 120_000 });
     await visit.shoot('rehearsal-report');

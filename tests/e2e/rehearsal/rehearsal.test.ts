@@ -1,7 +1,7 @@
-import { spawnSync } from 'node:child_process';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
-import { expect } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
+import { choiceWords } from '../../../src/features/rehearsal/model/convert/words/choices.ts';
 import type { TrialResult } from '../../../src/features/rehearsal/model/index.ts';
 import type { Answer, Task } from '../../../src/features/rehearsal/model/worker.ts';
 import { fill } from '../../../src/ui/words/index.ts';
@@ -78,6 +78,15 @@ test('a draft from the former form is rehearsed, watched, exported and fixed', a
   expect(await page.evaluate(() => JSON.stringify(sessionStorage))).not.toContain('hunter2');
 });
 
+/** The files in one of a conversion's downloads. */
+async function downloaded(page: Page, name: string): Promise<Record<string, string>> {
+  const download = page.waitForEvent('download');
+  await page.getByRole('button', { name: fill(w.project.download, { name }) }).click();
+  expect((await download).suggestedFilename()).toBe(name);
+  const files = unzipSync(await readFile(await (await download).path()));
+  return Object.fromEntries(Object.entries(files).map(([path, bytes]) => [path, strFromU8(bytes)]));
+}
+
 test('a Compose folder is converted, fixed, opened in a lab and downloaded', async ({ page }, info) => {
   const folder = info.outputPath('shop');
   await mkdir(folder, { recursive: true });
@@ -99,20 +108,49 @@ test('a Compose folder is converted, fixed, opened in a lab and downloaded', asy
   await page.getByRole('heading', { name: w.project.guide.title }).click();
   await expect(page.locator('.conversion_deploy-guide')).toContainText('docker login ghcr.io');
 
-  const download = page.waitForEvent('download');
-  await page.getByRole('button', { name: w.project.download }).click();
-  const files = unzipSync(await readFile(await (await download).path()));
-  expect(strFromU8(files['swarm/stack.yml']!)).toContain('healthcheck:');
-  expect(strFromU8(files['swarm/variables.sh']!)).not.toContain('hunter2');
-  const key = await page.locator('.conversion_download-key pre').innerText();
-  for (const name of ['variables.sh', 'passwords.enc']) await writeFile(`${folder}/${name}`, files[`swarm/${name}`]!);
-  const load = ['-c', '. ./variables.sh && printf %s "$TOKEN"'];
-  expect(spawnSync('bash', load, { cwd: folder, input: `${key}\n`, encoding: 'utf8' }).stdout).toBe('hunter2');
+  expect(JSON.stringify(await downloaded(page, 'swarm.zip'))).not.toContain('hunter2');
+  const files = await downloaded(page, 'swarm-private.zip');
+  expect(files['swarm/stack.yml']).toContain('healthcheck:');
+  expect(files['swarm/variables.sh']).toContain('hunter2');
 
   await page.getByRole('button', { name: w.lab.open }).click();
   await expect.poll(() => new HostTerminal(page, 'swarm-manager').text()).toMatch(/shop_web +replicated +1\/1/);
   expect(await page.evaluate(() => indexedDB.databases())).toEqual([]);
   expect(await page.evaluate(() => JSON.stringify(sessionStorage))).not.toContain('hunter2');
+});
+
+test('one question decides for two services or for one, and an edit makes stack.yml private', async ({
+  page,
+}, info) => {
+  const folder = info.outputPath('shop');
+  await mkdir(folder, { recursive: true });
+  const service = "{ image: 'nginx:1.27', privileged: true }";
+  await writeFile(`${folder}/compose.yaml`, `services:\n  web: ${service}\n  admin: ${service}\n`);
+  await page.goto('/en/rehearse/');
+  await page.locator('.conversion_start [webkitdirectory]').setInputFiles(folder);
+  const without = page.getByRole('button', { name: choiceWords.without.en });
+  await expect(without).toHaveCount(1);
+  await page.getByText(w.project.separately).press('Enter');
+  await without.nth(1).press('Enter');
+  await expect(without.nth(1)).toHaveAttribute('aria-pressed', 'true');
+  await expect(without.nth(1)).toBeFocused();
+  await expect(without.nth(2)).toHaveAttribute('aria-pressed', 'false');
+  expect(await violations(page)).toEqual([]);
+  await without.first().click();
+
+  await expect(page.locator('.conversion_compared')).toHaveAttribute('data-verdict', 'same', whileRehearsing);
+  const attention = page.locator('section section', { has: page.getByRole('heading', { name: w.project.attention }) });
+  await expect(attention.getByRole('button', { name: choiceWords.without.en, pressed: true })).toBeVisible();
+  await expect(page.locator('details', { hasText: w.project.routine.title }).getByRole('list')).toBeHidden();
+  expect(await downloaded(page, 'swarm.zip')).toHaveProperty(['swarm/stack.yml']);
+
+  await page.getByRole('tab', { name: 'stack.yml' }).click();
+  await page.getByRole('textbox', { name: w.tabs.stack }).press('Control+Home');
+  await page.keyboard.type('# hunter2\n');
+  await expect(attention).toContainText('read these lines: 1.');
+  const files = await downloaded(page, 'swarm.zip');
+  expect(JSON.stringify(files)).not.toMatch(/hunter2|!\/stack\.yml\\n/);
+  expect((await downloaded(page, 'swarm-private.zip'))['swarm/stack.yml']).toContain('# hunter2');
 });
 
 test('the trials of a large stack run in workers of their own', { tag: '@full' }, async ({ page }) => {

@@ -12,7 +12,7 @@ import { Icon } from '../../../ui/controls/icons.tsx';
 import { Progress } from '../../../ui/controls/Progress.tsx';
 import { useRehearsal } from './context.ts';
 import { AddFile } from './conversion/Conversion.tsx';
-import { Download, DownloadKey } from './conversion/Download.tsx';
+import { DownloadNote, Downloads } from './conversion/Download.tsx';
 import { ExportButton } from './ExportButton.tsx';
 import { OpenButton } from './OpenButton.tsx';
 import * as badgeCss from '../../../ui/controls/badge.module.css';
@@ -126,7 +126,7 @@ function NextSteps({ report, isReady }: { report: Report | undefined; isReady: b
         <OpenButton kind="folder" class="btn primary" label={w.project.start.folder} />
       )}
       {!draft.compose && missingFiles.slice(0, 3).map(({ path }) => <AddFile key={path} path={path} />)}
-      {converted && <Download converted={converted} isNext={isReady} />}
+      {converted && <Downloads converted={converted} isNext={isReady} />}
       {/* If Docker can't read the file, the lab would be empty. */}
       {changes.length > 0 && (
         <button
@@ -146,7 +146,7 @@ function NextSteps({ report, isReady }: { report: Report | undefined; isReady: b
           {w.cancel}
         </button>
       )}
-      {converted && <DownloadKey converted={converted} />}
+      {converted && <DownloadNote />}
     </div>
   );
 }

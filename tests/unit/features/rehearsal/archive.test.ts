@@ -1,117 +1,108 @@
-import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempDisposableSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { mkdirSync, mkdtempDisposableSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
 import { describe, expect, test } from 'vitest';
 import { parseDocument } from 'yaml';
+import { convertProject, type Converted } from '../../../../src/features/rehearsal/model/project/convert-project.ts';
+import { withEdits } from '../../../../src/features/rehearsal/model/project/with-edits.ts';
 import { archiveOf } from '../../../../src/features/rehearsal/ui/state/archive.ts';
-import { converted, shop } from './convert/project.ts';
+import { shop } from './convert/project.ts';
 
-const key = '0123456789abcdef0123456789abcdef';
+function converted(texts: Record<string, string>): Converted {
+  const project = { directory: 'shop', texts, options: { registry: 'ghcr.io/team' } };
+  const { result } = convertProject({ project, base: '', edited: '' }, () => new Uint8Array()).answer;
+  if (!result.ok) throw new Error(result.message.en);
+  return result;
+}
 
-const downloaded = (conversion: ReturnType<typeof converted>) =>
-  unzipSync(archiveOf(conversion, conversion.file('stack.yml'), key));
-
-test('a download has neither a password nor its own key, so it may end up in Git', () => {
-  const text = Object.values(downloaded(converted(shop))).map((each) => strFromU8(each, true));
-  expect(text.join('\n')).not.toMatch(new RegExp(`tr0ub4dor|the key of the site|Hello, world|${key}`));
-});
-
-test("Git gets neither half of the lock, and DEPLOY.md says so and doesn't load the variables twice", () => {
-  const files = downloaded(converted(shop));
-  expect(strFromU8(files['swarm/.gitignore']!).split('\n')).toEqual(
-    expect.arrayContaining(['/variables.sh', '/passwords.enc']),
+const unzipped = (...download: Parameters<typeof archiveOf>): Record<string, string> =>
+  Object.fromEntries(
+    Object.entries(unzipSync(archiveOf(...download))).map(([path, bytes]) => [path, strFromU8(bytes)]),
   );
-  const [before] = strFromU8(files['swarm/DEPLOY.md']!).split('## 2.');
-  expect(before).toContain('Git');
-  expect(before!.match(/^\. \.\/variables\.sh$/gm)).toHaveLength(1);
-});
 
-/** An unzipped download of the shop. */
-function unzipped() {
-  const folder = mkdtempDisposableSync(join(tmpdir(), 'download-'));
-  const conversion = converted(shop);
-  for (const [path, content] of Object.entries(downloaded(conversion))) {
+/** What `git add .` takes from a project into which some downloads were unzipped. */
+function tracked(...downloads: Record<string, string>[]): string[] {
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'download-'));
+  for (const [path, content] of downloads.flatMap((each) => Object.entries(each))) {
     mkdirSync(dirname(join(folder.path, path)), { recursive: true });
     writeFileSync(join(folder.path, path), content);
   }
-  const cwd = join(folder.path, 'swarm');
-  const contents = () =>
-    readdirSync(folder.path, { recursive: true, encoding: 'utf8' }).map((name) => {
-      const path = join(folder.path, name);
-      return [name, statSync(path).isFile() && readFileSync(path, 'base64')];
-    });
-  return { conversion, cwd, contents, [Symbol.dispose]: folder.remove };
+  const git = (...args: string[]): string => execFileSync('git', args, { cwd: folder.path, encoding: 'utf8' });
+  git('init', '-q');
+  return git('ls-files', '--others', '--exclude-standard').trim().split('\n');
 }
 
-const load = '. ./variables.sh && echo "loaded $GREETING"';
-const prompt = 'Key from the download page: ';
-
-const shells = ['bash', 'dash', 'zsh'].filter((shell) => process.env['CI'] ?? !spawnSync(shell, ['-c', ':']).error);
-
-describe.for(shells)('in %s', (shell) => {
-  const run = (cwd: string, command: string, input: string) =>
-    spawnSync(shell, ['-c', command], { cwd, input, encoding: 'utf8' });
-
-  test.for([`${key}\n`, key, ` \t${key} \r\n`])(
-    'variables.sh unpacks the passwords with %j, and asks once',
-    (input) => {
-      using download = unzipped();
-      const { conversion, cwd } = download;
-      expect(conversion.file('DEPLOY.md')).toContain('asks for the key');
-      expect(run(cwd, `set -eu; ${load}`, input)).toMatchObject({ stdout: 'loaded Hello, world\n', stderr: prompt });
-      expect(run(cwd, load, '')).toMatchObject({ stdout: 'loaded Hello, world\n', stderr: '' });
-      for (const { path } of conversion.files.filter(({ isPrivate }) => isPrivate)) {
-        expect(readFileSync(join(cwd, path), 'utf8')).toBe(conversion.file(path));
-        expect(statSync(join(cwd, path)).mode & 0o777).toBe(0o600);
-      }
-      expect(new Set(readdirSync(cwd))).toEqual(new Set(conversion.files.map(({ path }) => path.split('/')[0])));
-    },
+test('the two downloads make up the result, and Git only gets the public one', () => {
+  const conversion = converted(shop);
+  const [open, closed] = [
+    unzipped(conversion, conversion.stack, 'public'),
+    unzipped(conversion, conversion.stack, 'private'),
+  ];
+  expect(Object.keys({ ...open, ...closed }).sort()).toEqual(
+    conversion.files.map(({ path }) => `swarm/${path}`).sort(),
   );
-
-  test.for([
-    ['a wrong key', load, 'oops\n', 'key is wrong. Try again'],
-    ['no key', load, '', 'key is wrong. Try again'],
-    ['a wrong key under set -e', `set -eu; . ./variables.sh; echo loaded`, 'oops\n', 'key is wrong. Try again'],
-    ['executing it', `${shell} variables.sh`, 'oops\n', 'instead of running it'],
-    ['executing it from another folder', `cd .. && ${shell} swarm/variables.sh`, `${key}\n`, 'instead of running it'],
-    ['loading it from another folder', 'cd .. && . swarm/variables.sh', `${key}\n`, "isn't in the current folder"],
-    ['a missing openssl', `PATH=$PWD; ${load}`, `${key}\n`, 'needs openssl'],
-    ['an old openssl', `openssl() { return 1; }; ${load}`, `${key}\n`, 'OpenSSL 1.1.1 or newer'],
-    ['a full disk', `tar() { command tar "$@"; echo 'No space' >&2; return 2; }; ${load}`, `${key}\n`, 'No space'],
-  ] as const)('%s changes nothing, and one line says why', ([, command, input, cause]) => {
-    using download = unzipped();
-    const before = download.contents();
-    const { status, stdout, stderr } = run(download.cwd, command, input);
-    expect(download.contents()).toEqual(before);
-    expect(stderr.trimEnd().split('\n')).toEqual([expect.stringContaining(cause)]);
-    expect(stdout).toBe('');
-    expect(status).not.toBe(0);
-  });
-
-  test('after a wrong key, the same shell takes the right one', () => {
-    using download = unzipped();
-    expect(run(download.cwd, `${load}; ${load}`, `oops\n${key}\n`).stdout).toBe('loaded Hello, world\n');
-  });
+  for (const secret of ['tr0ub4dor', 'the key of the site', 'Hello, world']) {
+    expect(JSON.stringify(open)).not.toContain(secret);
+    expect(JSON.stringify(closed)).toContain(secret);
+  }
+  expect(tracked(open, closed)).toEqual(Object.keys(open).sort());
+  expect(tracked(closed)).toEqual(['swarm/.gitignore']);
 });
 
-test('an app without variables or secrets needs no key', () => {
-  const conversion = converted('services: { web: { image: "nginx:1.27" } }');
-  expect(strFromU8(downloaded(conversion)['swarm/variables.sh']!)).toBe(conversion.file('variables.sh'));
-  expect(conversion.file('DEPLOY.md')).not.toContain('asks for the key');
+describe('an edited stack.yml', () => {
+  const plain = converted({ 'compose.yaml': 'services: { web: { image: "nginx:1.27" } }' });
+  const toRead = (conversion: Converted, stack: string): string[] =>
+    withEdits(conversion, stack).changes.flatMap(({ kind, what }) => (kind === 'free-text' ? what.en : []));
+  const inWeb = (line: string): string => plain.stack.replace('  web:\n', `$&    ${line}\n`);
+
+  test.for([
+    ['a variable', inWeb('environment: { A: hunter2 }')],
+    ['a list of variables', inWeb('environment: [A=hunter2]')],
+    ['a default', inWeb('environment: { A: "${A:-hunter2}" }')],
+    ['a command', inWeb('command: serve hunter2')],
+    ['a comment', inWeb('# hunter2')],
+    ['a mistyped key', inWeb('environment: { A=hunter2 }')],
+    ['an anchor', `x-env: &env { A: hunter2 }\n${inWeb('environment: *env')}`],
+    ['an extension', `x-login: { db: { user: hunter2 } }\n${plain.stack}`],
+    ['a second document', `${plain.stack}--- hunter2\n`],
+    ['invalid YAML', `${plain.stack}] hunter2\n`],
+  ] as const)('is private with %s', ([, stack]) => {
+    const [open, closed] = [unzipped(plain, stack, 'public'), unzipped(plain, stack, 'private')];
+    expect(JSON.stringify(open)).not.toContain('hunter2');
+    expect(closed['swarm/stack.yml']).toBe(stack);
+    expect(tracked(unzipped(plain, plain.stack, 'public'), closed)).not.toContain('swarm/stack.yml');
+    const line = stack.split('\n').findIndex((each) => each.includes('hunter2')) + 1;
+    expect(toRead(plain, stack)).toEqual([expect.stringMatching(`lines: ${line}\\b`)]);
+  });
+
+  test('is public once it has nothing to read', () => {
+    const commented = converted({ 'compose.yaml': 'services:\n  web:\n    image: nginx:1.27 # hunter2' });
+    expect(toRead(commented, commented.stack)).toHaveLength(1);
+    for (const [conversion, stack] of [
+      [commented, commented.stack.replace(' # hunter2', '')],
+      [plain, inWeb('environment: { DEBUG: "true", HOST: web }')],
+    ] as const) {
+      const open = unzipped(conversion, stack, 'public');
+      expect(open['swarm/stack.yml']).toBe(stack);
+      expect(tracked(open)).toContain('swarm/stack.yml');
+      expect(toRead(conversion, stack)).toEqual([]);
+    }
+  });
 });
 
 describe("DEPLOY.md's advice for a release", () => {
-  const conversion = converted(`services:
+  const conversion = converted({
+    'compose.yaml': `services:
   web: { image: 'nginx:1.27', ports: ['80:80'] }
   the.api: { image: 'nginx:1.27', ports: ['81:80'] }
   db: { image: 'postgres:17', volumes: ['data:/var/lib/postgresql/data'] }
   migrate: { image: 'shop:1', restart: 'no' }
-volumes: { data: }`);
+volumes: { data: }`,
+  });
   const all = ['web', 'the.api', 'db', 'migrate'];
-  const guideWith = (stack: string): string =>
-    strFromU8(unzipSync(archiveOf(conversion, stack, key))['swarm/DEPLOY.md']!);
+  const guideWith = (stack: string): string => unzipped(conversion, stack, 'public')['swarm/DEPLOY.md']!;
   const advised = (stack: string): string[] => all.filter((name) => guideWith(stack).includes(`\n- ${name}: `));
 
   test.for([
@@ -128,14 +119,14 @@ volumes: { data: }`);
     ['web.deploy.replicas', 2, undefined],
     ['db.deploy.update_config', null, undefined],
   ] as const)('with %s set to %j, it leaves out %s', ([path, value, dropped]) => {
-    const stack = parseDocument(conversion.file('stack.yml'));
+    const stack = parseDocument(conversion.stack);
     stack.setIn(['services', ...path.split('.')], value);
     expect(advised(String(stack))).toEqual(all.filter((name) => name !== dropped));
   });
 
   test('has no introduction once nothing is left', () => {
-    expect(guideWith(conversion.file('stack.yml'))).toBe(conversion.file('DEPLOY.md'));
-    expect(conversion.file('DEPLOY.md')).toMatch(/in mind/);
+    expect(guideWith(`${conversion.stack}\n`)).toBe(guideWith(conversion.stack));
+    expect(guideWith(conversion.stack)).toMatch(/in mind/);
     expect(guideWith('services: { other: { image: nginx } }')).not.toMatch(/in mind|\n\n\n/);
   });
 

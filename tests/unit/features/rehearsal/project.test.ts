@@ -40,7 +40,7 @@ const shop = {
   'node_modules/a/index.js': '',
   'node_modules/b/index.js': '',
 };
-const decided = { 'web.mount./app/src': 'image', images: 'registry' };
+const decided = { 'web.mount./app/src': 'image', images: 'registry', 'database-ports': 'unpublished' };
 
 /** A file as a folder picker lists it. */
 const picked = (path: string, text = '') =>
@@ -141,14 +141,14 @@ test('edits of the stack file outlive another decision and a reload, and are dow
   expect(missingInput(reloaded.session.draft.value)).toBe('folder');
   await reloaded.open(shop);
   const draft = reloaded.session.draft.value;
-  const files = unzipSync(archiveOf(finishedConversion(draft)!, draft.stack, 'key'));
+  const files = unzipSync(archiveOf(finishedConversion(draft)!, draft.stack, 'private'));
   const stack = strFromU8(files['swarm/stack.yml']!);
   expect(stack).toContain('# mine');
   expect(parse(stack)).toMatchObject({ services: { web: { init: true, configs: [{}] }, admin: {} } });
-  expect(finishedConversion(draft)!.variables).toMatchObject({ SECRET_KEY: 'Tr0ub4dor' });
+  expect(finishedConversion(draft)!.variables).toMatchObject({ STACK_ENV_SECRET_KEY: 'Tr0ub4dor' });
 });
 
-test('a changed project outdates the result, and a choice that is gone is open again', async () => {
+test('a changed project outdates the result, and a choice that is gone gives way to the default', async () => {
   const { session, open, choose, settle } = page();
   await open(shop);
   choose({ choices: decided });
@@ -156,7 +156,8 @@ test('a changed project outdates the result, and a choice that is gone is open a
   expect(session.outdated.value).toBe('settings');
   session.rehearse();
   settle();
-  expect(session.draft.value.conversion?.result).toMatchObject({ open: [{ id: 'web.mount./app/src' }] });
+  const decisions = finishedConversion(session.draft.value)!.changes.flatMap(({ decision }) => decision ?? []);
+  expect(decisions.find(({ ownId }) => ownId === 'web.mount./app/src')).toMatchObject({ chosen: 'node' });
 });
 
 test('a missing file and a missing variable are named, and a file that is too large is not read', async () => {
@@ -164,9 +165,9 @@ test('a missing file and a missing variable are named, and a file that is too la
   await open({ 'compose.yaml': compose.replace('redis:7', 'redis:${TAG:-7}') });
   const refused = { result: { missingFile: '.env' }, survey: { variables: ['TAG'] } };
   expect(session.draft.value.conversion).toMatchObject(refused);
-  await open({ ...shop, '.env': '#'.repeat(5_000_001) });
+  await open({ ...shop, '.env': '#'.repeat(1_000_001) });
   expect(session.draft.value.conversion?.result).toMatchObject({
-    message: { en: expect.stringMatching(/^\.env can't/) as string },
+    message: { en: expect.stringMatching(/^\.env is larger than 1 MB/) as string },
   });
   expect(read).not.toContain('.env');
 });

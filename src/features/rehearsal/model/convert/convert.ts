@@ -178,7 +178,6 @@ export function convert(folder: Folder, given: Options = {}): Conversion | Refus
     name: plan.name,
     files: [...files, file('.gitignore', ignoreFile(files))],
     guide: guideParts,
-    hasPasswords: plan.hasPasswords,
     changes,
     open,
     variables: variables.values,

@@ -110,8 +110,6 @@ export interface Conversion {
   readonly files: readonly OutputFile[];
   /** DEPLOY.md in parts, from which `guideText` writes it for an edited stack.yml. */
   readonly guide: readonly GuidePart[];
-  /** Whether the private files hold anything of the project's: a variable's value or a secret. */
-  readonly hasPasswords: boolean;
   /** Open decisions come first, and then whatever else needs attention. */
   readonly changes: readonly Change[];
   /** While there are any, the files show each one's first choice, and Docker refuses stack.yml. */

@@ -1,7 +1,10 @@
-import { projectIn, relative, textIn } from '../convert/folder.ts';
+import { declaredIn } from '../convert/declared.ts';
+import { isTooLarge, projectIn, relative, textIn } from '../convert/folder.ts';
 import { convert, type Conversion, type Folder, type Options, type Refusal } from '../convert/index.ts';
 import { namesIn } from '../convert/templates.ts';
 import { say, text } from '../../../../i18n/text.ts';
+import type { ProjectResult } from '../../../../lab/rules/compose-project.ts';
+import type { Declared } from '../../../../sharing/private/harmless.ts';
 import { variablesIn } from '../env-file.ts';
 import { dataOf } from '../parse.ts';
 import { textsIn } from '../resolved.ts';
@@ -42,6 +45,8 @@ export interface Converted extends Conversion {
   readonly stack: string;
   /** The keys at which an edit had to give way. */
   readonly replaced: readonly string[];
+  /** What an edit may repeat without giving anything away. */
+  readonly declared: Declared;
   /** The files that a rehearsal reads. */
   readonly beside: Readonly<Record<string, string>>;
 }
@@ -62,9 +67,9 @@ const texts = {
   ),
 };
 
-function surveyOf(folder: Folder, options: Options): Survey {
-  const read = projectIn(folder, options);
-  const textAt = (path: string): string => (folder.entry(path)?.kind === 'file' && textIn(folder.read(path))) || '';
+function surveyOf(folder: Folder, read: ProjectResult): Survey {
+  const textAt = (path: string): string =>
+    (folder.entry(path)?.kind === 'file' && !isTooLarge(folder, path) && textIn(folder.read(path))) || '';
   const sources = read.filesRead.filter((path) => /\.ya?ml$/.test(path)).map(textAt);
   const set = read.filesRead.flatMap((path) => (path.endsWith('/.env') ? Object.keys(variablesIn(textAt(path))) : []));
   const services = sources.flatMap((source) => Object.values(dataOf(source).services ?? {}));
@@ -82,7 +87,7 @@ function surveyOf(folder: Folder, options: Options): Survey {
   };
 }
 
-/** After an edit of the project, a decision may no longer offer what was chosen. It's open again then. */
+/** After an edit of the project or in a newer release, a decision may no longer offer what was chosen. It's open again then. */
 function withValidChoices(folder: Folder, options: Options): Options {
   const choosing = (choices: Options['choices'] = {}): Options => ({ ...options, choices });
   if (!convert(folder, choosing()).ok) return options;
@@ -99,16 +104,19 @@ export function convertProject({ project, base, edited }: ConvertTask, read: Rea
   let { options } = project;
   let conversion = convert(folder, options);
   if (!conversion.ok) conversion = convert(folder, (options = withValidChoices(folder, options)));
+  const resolved = projectIn(folder, options);
   const resultOf = (made: Conversion | Refusal): Converted | Refusal => {
     if (unreadable[0] !== undefined) return { ok: false, message: say(texts.unreadable, { path: unreadable[0] }) };
     if (!made.ok) return made;
+    if (!resolved.ok) throw new Error(resolved.message);
     const { 'stack.yml': next = '', ...others } = Object.fromEntries(
       made.files.map(({ path, content }) => [path, labText(content)]),
     );
     const merged = keepEdits(base, edited, next);
     if (!merged) return { ok: false, message: texts.invalid };
-    return { ...made, base: next, stack: merged.text, replaced: merged.replaced, beside: others };
+    const declared = declaredIn(resolved.project);
+    return { ...made, base: next, stack: merged.text, replaced: merged.replaced, declared, beside: others };
   };
-  const answer: ConvertAnswer = { result: resultOf(conversion), survey: surveyOf(folder, options) };
+  const answer: ConvertAnswer = { result: resultOf(conversion), survey: surveyOf(folder, resolved) };
   return { answer, folder, options };
 }

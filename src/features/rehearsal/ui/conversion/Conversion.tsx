@@ -3,6 +3,8 @@ import type { JSX } from 'preact';
 import type { Change } from '../../model/convert/index.ts';
 import { refusalWords } from '../../model/convert/words/refusals.ts';
 import type { Converted } from '../../model/project/convert-project.ts';
+import { split } from '../state/change-list.ts';
+import type { Compose } from '../state/draft.ts';
 import { pathsOf } from '../state/kinds.ts';
 import { textAt } from '../state/open-files.ts';
 import { fill } from '../../../../ui/words/index.ts';
@@ -13,6 +15,7 @@ import { useRehearsal } from '../context.ts';
 import { Folded } from '../parts.tsx';
 import { ChangeList, Registry } from './ChangeList.tsx';
 import { Selection } from './Selection.tsx';
+import { useChanges } from './use-changes.ts';
 import * as boxCss from '../../../../ui/controls/box.module.css';
 import * as conversionCss from '../conversion.module.css';
 import * as formsCss from '../../../../ui/controls/forms.module.css';
@@ -45,22 +48,48 @@ export function Questions(): JSX.Element | null {
       </>
     );
   }
+  return <Decisions converted={result} choices={compose.choices} />;
+}
+
+function Decisions({ converted, choices }: { converted: Converted; choices: Compose['choices'] }): JSX.Element {
+  const { session, w } = useRehearsal();
   // An answered decision keeps its place, so that nothing moves under the pointer.
   const isAsked = ({ decision }: Change): boolean =>
     decision !== undefined &&
-    (decision.chosen === undefined || decision.id === 'images' || Object.hasOwn(compose.choices, decision.id));
-  const asked = result.changes.filter(isAsked).sort((a, b) => a.decision!.id.localeCompare(b.decision!.id));
-  const others = result.changes.filter((change) => !isAsked(change));
+    (decision.chosen === undefined || decision.id === 'images' || Object.hasOwn(choices, decision.id));
+  const [asked, others] = split(useChanges(converted, session.draft.value.stack), isAsked);
+  const idOf = ({ decision }: Change): string => `${decision!.groupId} ${decision!.ownId}`;
   return (
     <>
       <Selection />
       <section class={boxCss.box}>
         <h3 class="vh">{w.project.decisions}</h3>
-        <ChangeList changes={asked} />
+        <ChangeList changes={asked.toSorted((a, b) => idOf(a).localeCompare(idOf(b)))} />
       </section>
-      <Folded {...w.project.otherChanges} count={others.length}>
-        <ChangeList changes={others} />
-      </Folded>
+      <AttentionFirst changes={others} />
+    </>
+  );
+}
+
+/** What needs attention, and the routine changes folded below it. */
+function AttentionFirst({ changes }: { changes: readonly Change[] }): JSX.Element {
+  const { w } = useRehearsal();
+  const [notable, routine] = split(changes, ({ needsAttention }) => needsAttention);
+  return (
+    <>
+      {notable.length > 0 && (
+        <section class={boxCss.box}>
+          <header>
+            <h3>{w.project.attention}</h3>
+          </header>
+          <ChangeList changes={notable} />
+        </section>
+      )}
+      {routine.length > 0 && (
+        <Folded {...w.project.routine} count={routine.length}>
+          <ChangeList changes={routine} />
+        </Folded>
+      )}
     </>
   );
 }
@@ -132,17 +161,17 @@ export function Compared(): JSX.Element {
 }
 
 /** The list of changes and DEPLOY.md. */
-export function ConversionDetails({ converted: { changes, guide } }: { converted: Converted }): JSX.Element {
+export function ConversionDetails({ converted }: { converted: Converted }): JSX.Element {
   const { session, locale, w } = useRehearsal();
+  const { stack } = session.draft.value;
+  const changes = useChanges(converted, stack);
   const [hasOpened, setOpened] = useState(false);
   return (
     <>
       <Selection />
-      <Folded {...w.project.changes} count={changes.length}>
-        <ChangeList changes={changes} />
-      </Folded>
+      <AttentionFirst changes={changes} />
       <Folded {...w.project.guide} onToggle={() => setOpened(true)}>
-        {hasOpened && <Guide parts={guide} stack={session.draft.value.stack} t={commonWords[locale]} />}
+        {hasOpened && <Guide parts={converted.guide} stack={stack} t={commonWords[locale]} />}
       </Folded>
     </>
   );

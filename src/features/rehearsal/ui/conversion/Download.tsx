@@ -4,44 +4,44 @@ import { needsConversion } from '../state/draft.ts';
 import { lackingPasswords } from '../state/without-passwords.ts';
 import { Icon } from '../../../../ui/controls/icons.tsx';
 import { saveFile } from '../../../../ui/controls/save-file.ts';
+import { fill } from '../../../../ui/words/index.ts';
 import { useRehearsal } from '../context.ts';
-import { Snippet } from '../parts.tsx';
 import * as css from '../conversion.module.css';
 
-/** 128 bits, in characters that any terminal takes. */
-const newKey = (): string =>
-  Array.from(crypto.getRandomValues(new Uint8Array(16)), (byte) => byte.toString(16).padStart(2, '0')).join('');
+const names = { public: 'swarm.zip', private: 'swarm-private.zip' } as const;
+const noteId = 'download-note';
 
-export function Download({ converted, isNext }: { converted: Converted; isNext: boolean }): JSX.Element {
+export function Downloads({ converted, isNext }: { converted: Converted; isNext: boolean }): JSX.Element {
   const { session, w } = useRehearsal();
   const draft = session.draft.value;
-  const save = async (): Promise<void> => {
+  const save = async (part: keyof typeof names): Promise<void> => {
     const { archiveOf } = await import('../state/archive.ts');
-    const key = (session.downloadKey.value ??= newKey());
-    saveFile(`${converted.name}-swarm.zip`, archiveOf(converted, draft.stack, key), 'application/zip');
+    saveFile(names[part], archiveOf(converted, draft.stack, part), 'application/zip');
   };
   return (
-    <button
-      type="button"
-      class={isNext ? 'btn primary' : 'btn'}
-      disabled={needsConversion(draft) || lackingPasswords(draft).length > 0}
-      onClick={() => void save()}
-    >
-      <Icon name="save" size={14} />
-      {w.project.download}
-    </button>
+    <>
+      {(['public', 'private'] as const).map((part) => (
+        <button
+          type="button"
+          key={part}
+          class={isNext ? 'btn primary' : 'btn'}
+          aria-describedby={noteId}
+          disabled={needsConversion(draft) || lackingPasswords(draft).length > 0}
+          onClick={() => void save(part)}
+        >
+          <Icon name="save" size={14} />
+          {fill(w.project.download, { name: names[part] })}
+        </button>
+      ))}
+    </>
   );
 }
 
-/** After a download, the key to its passwords. */
-export function DownloadKey({ converted: { hasPasswords } }: { converted: Converted }): JSX.Element | null {
-  const { session, w } = useRehearsal();
-  const key = session.downloadKey.value;
-  if (!hasPasswords) return null;
+export function DownloadNote(): JSX.Element {
+  const { both, keepOut, because } = useRehearsal().w.project.downloadNote;
   return (
-    <div class={css.downloadKey} role="status">
-      <p>{key === undefined ? w.project.encrypted : <b>{w.project.saveKey}</b>}</p>
-      {key !== undefined && <Snippet text={key} />}
-    </div>
+    <p id={noteId} class={css.downloadNote}>
+      {both} <b>{keepOut}</b> {because}
+    </p>
   );
 }

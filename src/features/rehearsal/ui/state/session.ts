@@ -42,8 +42,6 @@ export class RehearsalSession {
   readonly report = signal<Report | undefined>(undefined);
   readonly attempt = signal<Attempt | undefined>(undefined);
   readonly undoable = signal<Undoable | undefined>(undefined);
-  /** The key to the passwords in this page's downloads, from the first one on. It's never stored. */
-  readonly downloadKey = signal<string | undefined>(undefined);
   readonly tab = signal<InputTab>('stack');
   /** The path of the file that the tab of files shows. */
   readonly file = signal<string | undefined>(undefined);

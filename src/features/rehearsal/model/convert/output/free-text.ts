@@ -13,9 +13,11 @@ const structure = new RegExp(
     .join('|')})(\\.|$)`,
 );
 
+const sections = new Set(['services', 'networks', 'volumes', 'configs', 'secrets']);
+
 export interface FreeText {
   readonly line: number;
-  /** Such as `web.command`; undefined for a comment. */
+  /** Such as `web.command`; undefined for a comment or a mistake. */
   readonly key: string | undefined;
 }
 
@@ -32,13 +34,18 @@ export function freeTextIn(stack: string, declared: Declared): FreeText[] {
   const found = new Map<number, string | undefined>();
   const add = (offset: number, key?: string): void => void found.set(lineCounter.linePos(offset).line, key);
   for (const offset of commentOffsets([...new Parser().parse(stack)])) add(offset);
+  // In an edited file, a mistake may turn a value into a key, or hide it from the parser.
+  for (const { pos } of document.errors) add(pos[0]);
   visit(document, {
-    Scalar(position, { source, range }, ancestors) {
+    Scalar(position, { source = '', range }, ancestors) {
       const keys = ancestors.flatMap((each) => (isPair(each) && isScalar(each.key) ? String(each.key.value) : []));
-      const [, owner, ...path] = keys;
-      if (position === 'key' || path.length === 0 || structure.test(path.join('.'))) return;
-      if (!isHarmless(shownBy(source ?? ''), declared, path.at(-1)))
-        add(range![0], `${owner!}.${path[path[0] === 'deploy' ? 1 : 0]!}`);
+      const [section = '', owner, ...path] = keys;
+      if (position === 'key') return /[\s=:]/.test(source) ? add(range![0]) : undefined;
+      if (/^(version|open-decisions)$/.test(section)) return;
+      const isSetting = sections.has(section) && path.length > 0;
+      if (isSetting && structure.test(path.join('.'))) return;
+      if (!isHarmless(shownBy(source), declared, keys.at(-1)))
+        add(range![0], isSetting ? `${owner!}.${path[path[0] === 'deploy' ? 1 : 0] ?? 'deploy'}` : section);
     },
   });
   return [...found].map(([line, key]) => ({ line, key })).toSorted((a, b) => a.line - b.line);
