@@ -2,6 +2,7 @@ import { say, type Text, type Values } from '../../../../i18n/text.ts';
 import { withoutUnused } from '../../../../lab/rules/compose-project.ts';
 import { withoutSecrets } from '../../../../sharing/secrets/index.ts';
 import { largestSource } from '../file-sizes.ts';
+import { limits } from '../limits.ts';
 import { isTooLarge, projectIn, relative } from './folder.ts';
 import { guideText } from './output/advice.ts';
 import { labelCommands, networkCommands } from './output/commands.ts';
@@ -131,7 +132,9 @@ export function convert(folder: Folder, given: Options = {}): Conversion | Refus
     const missingFile = read.missingFile && relative(folder.directory, read.missingFile);
     return { ...refusal(refusalWords.unreadable, { message }), ...(missingFile && { missingFile }) };
   }
-  if (Object.keys(read.project.services).length === 0) {
+  const { length: n } = Object.keys(read.project.services);
+  if (n > limits.services) return refusal(refusalWords.tooMany, { n, most: limits.services });
+  if (n === 0) {
     const profiles = new Set(Object.values(read.disabledServices).flatMap((each) => each.profiles ?? []));
     return profiles.size > 0
       ? refusal(refusalWords.profiles, { names: [...profiles].join(', ') })

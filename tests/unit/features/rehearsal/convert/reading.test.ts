@@ -20,6 +20,11 @@ test.for([
   expect(read).not.toContain(`${folder.directory}/${name}`);
 });
 
+test('a project has no more services than a rehearsal', () => {
+  const services = Array.from({ length: 501 }, (_, i) => `  s${i}: { image: nginx }\n`);
+  expect(() => converted(`services:\n${services.join('')}`)).toThrow('501 services, but Swarmbox converts up to 500');
+});
+
 const newer = {
   umask: `${web}    umask: 077`,
   use_service_name_alias: `${web}    networks: { default: { use_service_name_alias: false } }`,

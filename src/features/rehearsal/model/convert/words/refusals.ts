@@ -6,6 +6,10 @@ export const refusalWords = {
     '{name} 파일이 {n}MB를 넘어요. Compose 파일과 env 파일은 {n}MB까지 읽어요.',
     '{name} is larger than {n} MB, the limit for Compose files and env files.',
   ),
+  tooMany: text(
+    '이 프로젝트의 서비스는 {n}개인데, Swarmbox는 {most}개까지 변환해요.',
+    'This project has {n} services, but Swarmbox converts up to {most}.',
+  ),
   empty: text('이 프로젝트에는 서비스가 없어요.', 'This project has no services.'),
   profiles: text(
     '모든 서비스가 프로필에 속해 있어요. 변환할 프로필을 고르세요: {names}',
