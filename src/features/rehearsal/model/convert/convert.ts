@@ -1,7 +1,9 @@
 import { say, type Text, type Values } from '../../../../i18n/text.ts';
 import { withoutUnused } from '../../../../lab/rules/compose-project.ts';
 import { withoutSecrets } from '../../../../sharing/secrets/index.ts';
-import { projectIn, relative } from './folder.ts';
+import { largestSource } from '../file-sizes.ts';
+import { limits } from '../limits.ts';
+import { isTooLarge, projectIn, relative } from './folder.ts';
 import { guideText } from './output/advice.ts';
 import { labelCommands, networkCommands } from './output/commands.ts';
 import { freeTextIn, linesOf } from './output/free-text.ts';
@@ -123,12 +125,16 @@ export function convert(folder: Folder, given: Options = {}): Conversion | Refus
   if (registry !== undefined && !/^[a-z\d][a-z\d.-]*(:\d+)?(\/[a-z\d][a-z\d._-]*)*$/.test(registry))
     return refusal(refusalWords.registry);
   const read = projectIn(folder, options);
+  const large = read.filesRead.find((path) => isTooLarge(folder, path));
+  if (large) return refusal(refusalWords.tooLarge, { name: relative(folder.directory, large), n: largestSource / 1e6 });
   if (!read.ok) {
     const message = withoutSecrets(read.message.replaceAll(`${folder.directory}/`, ''));
     const missingFile = read.missingFile && relative(folder.directory, read.missingFile);
     return { ...refusal(refusalWords.unreadable, { message }), ...(missingFile && { missingFile }) };
   }
-  if (Object.keys(read.project.services).length === 0) {
+  const { length: n } = Object.keys(read.project.services);
+  if (n > limits.services) return refusal(refusalWords.tooMany, { n, most: limits.services });
+  if (n === 0) {
     const profiles = new Set(Object.values(read.disabledServices).flatMap((each) => each.profiles ?? []));
     return profiles.size > 0
       ? refusal(refusalWords.profiles, { names: [...profiles].join(', ') })
@@ -175,7 +181,6 @@ export function convert(folder: Folder, given: Options = {}): Conversion | Refus
     name: plan.name,
     files: [...files, file('.gitignore', ignoreFile(files))],
     guide: guideParts,
-    hasPasswords: plan.hasPasswords,
     changes,
     open,
     variables: variables.values,
