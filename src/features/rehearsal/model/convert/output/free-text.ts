@@ -1,5 +1,6 @@
-import { isPair, isScalar, LineCounter, parseDocument, Parser, visit, type CST } from 'yaml';
+import { isPair, isScalar, LineCounter, parseDocument, visit } from 'yaml';
 import { isHarmless, type Declared } from '../../../../../sharing/private/harmless.ts';
+import { commentsIn } from '../../parse.ts';
 import { shownBy } from '../templates.ts';
 
 /* Finds what a stack file says in the project's own words. Nobody but its owner can tell whether that's private. */
@@ -21,19 +22,13 @@ export interface FreeText {
   readonly key: string | undefined;
 }
 
-function commentOffsets(token: unknown): number[] {
-  if (typeof token !== 'object' || token === null) return [];
-  const { type, offset } = token as CST.SourceToken;
-  return type === 'comment' ? [offset] : Object.values(token).flatMap(commentOffsets);
-}
-
 /** The lines of a stack file that have comments, commands, labels or options which aren't plainly harmless. */
 export function freeTextIn(stack: string, declared: Declared): FreeText[] {
   const lineCounter = new LineCounter();
   const document = parseDocument(stack, { version: '1.1', lineCounter });
   const found = new Map<number, string | undefined>();
   const add = (offset: number, key?: string): void => void found.set(lineCounter.linePos(offset).line, key);
-  for (const offset of commentOffsets([...new Parser().parse(stack)])) add(offset);
+  for (const { offset } of commentsIn(stack)) add(offset);
   // In an edited file, a mistake may turn a value into a key, or hide it from the parser.
   for (const { pos } of document.errors) add(pos[0]);
   visit(document, {
