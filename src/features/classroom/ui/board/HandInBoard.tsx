@@ -124,7 +124,7 @@ export function HandInBoard({ locale, lessons }: { locale: Locale; lessons: read
         <LessonTable key={`${lesson.id} ${lesson.revision}`} {...{ w, lesson }} last={w.result}>
           {own.map((row) => (
             <tr key={row.key}>
-              <th scope="row">
+              <th scope="row" aria-label={row.name}>
                 <RowName locale={locale} name={row.name} onRename={(name) => handIns.rename(row.key, name)} />
               </th>
               <StepCells w={w} states={stepStatesOf(row, lesson)} />

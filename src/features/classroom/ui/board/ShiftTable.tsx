@@ -78,7 +78,7 @@ function ShiftTable<R extends ShiftRow>({ locale, id, rows, onRename }: Props<R>
         <tbody>
           {rows.map((row, n) => (
             <tr key={n}>
-              <th scope="row">
+              <th scope="row" aria-label={row.name}>
                 {onRename ? (
                   <RowName locale={locale} name={row.name} onRename={(name) => onRename(row, name)} />
                 ) : (
