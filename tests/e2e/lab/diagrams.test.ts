@@ -234,9 +234,9 @@ test('the table holds back the same cause as the diagram', async ({ page }) => {
 
 test("a lesson's still is only for print", full, async ({ page }) => {
   await page.goto('/en/placement/');
-  await expect(page.locator('.card_still img')).toBeHidden();
+  await expect(page.locator('[data-still] img')).toBeHidden();
   await page.emulateMedia({ media: 'print' });
-  await expect(page.locator('.card_still img')).toBeVisible();
+  await expect(page.locator('[data-still] img')).toBeVisible();
 });
 
 test('an embedded lab shows the diagram that its attribute names', full, async ({ page, baseURL }) => {
