@@ -23,7 +23,7 @@ import { openSqlite } from '../src/features/classroom/server/sqlite.ts';
 import { archiveOf } from '../src/features/rehearsal/ui/state/archive.ts';
 import { createLab, replayLab, serve, type Lab } from '../src/library/index.ts';
 import { fromText, toText } from '../src/sharing/index.ts';
-import { secretsInLab } from '../src/sharing/secrets/index.ts';
+import { ownValuesInLab } from '../src/sharing/private/index.ts';
 import { typedSolutions } from '../tests/integration/course/typed-solutions.ts';
 import { busyInAllThreads, busyInCommand } from './measure.ts';
 import { stackWith } from './rehearsal-stack.ts';
@@ -192,8 +192,8 @@ const rows: Readonly<Record<string, Row>> = {
     'commands',
     call(inputs.typedLab, (script) => toText({ script, until: script.lines.at(-1)!.at }).then(fromText)),
   ],
-  'share-secrets': [40, 'commands', call(inputs.typedLab, (script) => secretsInLab(script))],
-  'share-secrets-saved': [10, 'services', call(inputs.editedLab, (script) => secretsInLab(script))],
+  'share-secrets': [40, 'commands', call(inputs.typedLab, (script) => ownValuesInLab(script))],
+  'share-secrets-saved': [10, 'services', call(inputs.editedLab, (script) => ownValuesInLab(script))],
   'class-board': [20, 'learners', call(teacherOf, (ask) => ask('board', {}))],
   'class-gradebook': [20, 'learners', call(teacherOf, (ask) => ask('gradebook', {}))],
   'class-roster': [25, 'learners', call(teacherOf, (ask, n) => ask('roster', { people: people(n), preview: false }))],

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 // The index comes last, because it reads the pages.
 for (const script of [
   'image-table',
+  'product-words',
   'schemas',
   'checks-doc',
   'lessons-doc',

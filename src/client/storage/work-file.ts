@@ -40,11 +40,15 @@ export class WorkFileError extends Error {
   }
 }
 
-/** Profiles and memberships in classes are left out: in two browsers, both would act as the same learner. */
+/**
+ * Profiles and memberships in classes are left out: in two browsers, both would act as the same learner. So are the
+ * checksums of confirmed values, with which a guess at a password could be tested.
+ */
 const isImported = (key: string): boolean =>
   key === 'starlight-theme' ||
   draftKeyOf(key) !== undefined ||
-  (key.startsWith('swarmbox:') && !/^swarmbox:(class|class-left|people|profile|guests|visit|visit-left)$/.test(key));
+  (key.startsWith('swarmbox:') &&
+    !/^swarmbox:(class|class-left|confirmed|people|profile|guests|visit|visit-left)$/.test(key));
 
 /** A file that is passed on mustn't open its owner's boards. Those from before 2.0.0 may have a teacher's only keys. */
 const isExported = (key: string): boolean => isImported(key) && key !== 'swarmbox:classes';

@@ -1,5 +1,5 @@
 import type { Rule } from './diagnosis.ts';
-import { latinKeys } from '../model/keyboard.ts';
+import { latinKeys } from '../../text/keyboard.ts';
 import { nearest } from '../../text/nearest.ts';
 import { serviceLine } from './service-verbs.ts';
 

@@ -7,6 +7,8 @@ export interface Declared {
   readonly ports: ReadonlySet<string>;
   /** Where its containers have mounts, secrets and configs. */
   readonly paths: ReadonlySet<string>;
+  /** Whether a value came from the lesson, which is public already. */
+  readonly isFromLesson?: (value: string) => boolean;
 }
 
 const booleans = /^(true|false|yes|no|on|off)$/i;
@@ -20,11 +22,12 @@ const settings = new Set(
 const address = /^(?:[a-z][a-z\d+]{0,15}:\/\/)?([\w.-]+)(?::\d{1,5})?(?:\/\d{0,2})?$/;
 
 /** `PASSWORD=postgres` looks like a host. This test only ever makes a value private. */
-const isPasswordName = (name: string): boolean => /(pass(word|wd|phrase)?|pwd?|secret|token|key|pin)\d*$/i.test(name);
+export const isPasswordName = (name: string): boolean =>
+  /(pass(word|wd|phrase)?|pwd?|secret|token|key|pin)\d*$/i.test(name);
 
 /** @param name that of the variable or setting which has the value */
-export function isHarmless(value: string, { hosts, ports, paths }: Declared, name = ''): boolean {
-  if (value === '') return true;
+export function isHarmless(value: string, { hosts, ports, paths, isFromLesson }: Declared, name = ''): boolean {
+  if (value === '' || isFromLesson?.(value)) return true;
   if (isPasswordName(name)) return false;
   return (
     booleans.test(value) ||

@@ -1,11 +1,12 @@
 import { useMemo } from 'preact/hooks';
 import type { ComponentChildren, JSX } from 'preact';
 import type { ScriptMoment } from '../../lab/index.ts';
-import { dataPassage, labBefore, secretsInLab } from '../../sharing/secrets/index.ts';
+import { labBefore, ownValuesInLab, prosePassage } from '../../sharing/private/index.ts';
 import { useLab } from '../lab/context.tsx';
 import { secretWords } from '../words/sections/secret.ts';
 import { sharingWords } from '../words/sections/sharing.ts';
-import { SecretsGate } from './SecretsGate.tsx';
+import { useUnconfirmed } from './confirmed-values.ts';
+import { ValuesGate } from './ValuesGate.tsx';
 
 interface Props {
   /** It's searched again whenever it's another object. */
@@ -17,25 +18,26 @@ interface Props {
   children: (moment: ScriptMoment) => ComponentChildren;
 }
 
-/** The gate before a link to the page's lab. Leaving the secrets out ends the script before them: it's never rewritten. */
+/** The gate before a link to the page's lab. Leaving the values out ends the script before them: it's never rewritten. */
 export function LabGate({ moment, beside, canCut, children }: Props): JSX.Element {
   const { locale, lesson } = useLab();
   const w = sharingWords[locale];
   const supplied = lesson?.lesson;
+  const unconfirmed = useUnconfirmed();
   const { found, before } = useMemo(() => {
-    const found = secretsInLab(moment.script, supplied, [dataPassage(beside)]);
+    const found = unconfirmed(ownValuesInLab(moment.script, supplied, [prosePassage(beside)]));
     return { found, before: canCut ? labBefore(moment.script, found) : undefined };
-  }, [moment, supplied, beside, canCut]);
+  }, [moment, supplied, beside, canCut, unconfirmed]);
   const isImported = found.some(({ source }) => source === 'swarm');
   const wayOut = isImported ? w.importAgain : before ? w.shareEarlier : secretWords[locale].doNotShare;
   return (
-    <SecretsGate
+    <ValuesGate
       {...{ locale, found }}
       title={w.secrets}
       leaveOut={before && secretWords[locale].cut}
       advice={`${w.secretsText} ${wayOut}`}
     >
       {(leavesOut) => children(leavesOut ? before! : moment)}
-    </SecretsGate>
+    </ValuesGate>
   );
 }

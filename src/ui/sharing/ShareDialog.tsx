@@ -29,6 +29,8 @@ export interface PublicCopy {
   /** A replay can't be handed in, embedded or continued as a lesson. */
   readonly isReplay?: boolean;
   readonly test?: SharedTest;
+  /** Whether its maker has left out every free-form value, so that there's nothing to ask about. */
+  readonly hasNoValues?: boolean;
   /** In place of the dialog's usual title. */
   readonly title?: string;
 }
@@ -64,6 +66,13 @@ export default function ShareDialog({ t, name, publicCopy, onClose }: Props): JS
   }, [publicCopy, upTo, moments, lab, timeline, header]);
   const test = publicCopy?.test;
   useEffect(() => dialog.current?.showModal(), []);
+  const linkTo = (moment: ScriptMoment): JSX.Element => (
+    <LabLink
+      {...{ t, moment, name, test }}
+      lesson={own?.id}
+      isAsShown={moment === chosen && upTo === '' && !publicCopy}
+    />
+  );
   return (
     <dialog ref={dialog} class={`${topCss.finder} ${css.share}`} aria-label={title} onClose={onClose}>
       <form method="dialog" class="row">
@@ -86,15 +95,13 @@ export default function ShareDialog({ t, name, publicCopy, onClose }: Props): JS
           </select>
         </label>
       )}
-      <LabGate moment={chosen} beside={test} canCut={!publicCopy}>
-        {(moment) => (
-          <LabLink
-            {...{ t, moment, name, test }}
-            lesson={own?.id}
-            isAsShown={moment === chosen && upTo === '' && !publicCopy}
-          />
-        )}
-      </LabGate>
+      {publicCopy?.hasNoValues ? (
+        linkTo(chosen)
+      ) : (
+        <LabGate moment={chosen} beside={test} canCut={!publicCopy}>
+          {linkTo}
+        </LabGate>
+      )}
       {Section && <Section locale={locale} t={t} />}
       {own && isEmbeddable(own) && <EmbedCode locale={locale} lesson={own} t={t} />}
     </dialog>
@@ -135,7 +142,7 @@ function LabLink({ t, moment, name, lesson, test, isAsShown }: LinkProps): JSX.E
       .then((link) => isLatest && setMade({ of: moment, link }));
     return () => (isLatest = false);
   }, [moment, isAsShown, lab, name, lesson, test, page, t]);
-  // The link of another moment may have the secrets that were just left out.
+  // The link of another moment may have the values that were just left out.
   const link = made?.of === moment ? made.link : '';
   const isTooLarge = made?.of === moment && link === '';
   const size = (link.length / 1024).toFixed(1);

@@ -1,5 +1,6 @@
 import { expect } from '@playwright/test';
 import { violations } from '../../support/axe.ts';
+import { secretWords } from '../../../src/ui/words/sections/secret.ts';
 import { sharingWords } from '../../../src/ui/words/sections/sharing.ts';
 import { classWords } from '../../../src/features/classroom/words/index.ts';
 import { common as en } from '../../../src/ui/words/en/index.ts';
@@ -21,6 +22,7 @@ test('without a server, a class link prepares the lab, and the board checks what
   await page.getByRole('textbox', { name: w.hints }).fill('Read the MODE column.');
   await page.getByRole('textbox', { name: w.files }).fill('/root/note\nfrom your teacher');
   await page.getByRole('combobox', { name: w.steps }).selectOption('1');
+  await page.getByRole('radio', { name: secretWords.en.confirm }).check();
   const link = await page.getByRole('textbox', { name: w.link }).inputValue();
   expect(await violations(page)).toEqual([]);
 

@@ -106,9 +106,9 @@ test('a password is shown to the class only knowingly, and work can be removed a
   await button(page, w.moreForLearner).click();
   await button(page, w.showToAll).click();
   const gate = page.getByRole('dialog', { name: w.showToAll });
-  await expect(gate).toContainText('DB_PASSWORD=•••');
+  await expect(gate).toContainText('DB_PASSWORD=Sunfl0wer-77x');
   await expect(button(page, w.stopShowing)).toHaveCount(0);
-  await gate.getByLabel(secretWords.en.madeUp).check();
+  await gate.getByLabel(secretWords.en.confirm).check();
   await gate.getByRole('button', { name: w.showToAll }).click();
   await expect(ann.getByText(w.shown)).toBeVisible();
   await button(page, w.stopShowing).click();

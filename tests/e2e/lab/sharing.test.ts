@@ -3,6 +3,7 @@ import { expect } from '@playwright/test';
 import { violations } from '../../support/axe.ts';
 import { common as en } from '../../../src/ui/words/en/index.ts';
 import { common as ko } from '../../../src/ui/words/ko/index.ts';
+import { secretWords } from '../../../src/ui/words/sections/secret.ts';
 import { sharingWords } from '../../../src/ui/words/sections/sharing.ts';
 import { playgroundWords } from '../../../src/features/playground/words/index.ts';
 import { labTime, test } from '../fixtures.ts';
@@ -22,8 +23,16 @@ test('a lab is shared by a link, opened after a question, and continues from its
   await manager.run('echo "안녕" > note');
   await pressInLabMenu(page, en.shareLab);
   const dialog = page.getByRole('dialog', { name: w.title });
+  await expect(dialog.getByRole('mark')).toHaveText(['안녕']);
+  await expect(dialog.getByRole('textbox')).toBeHidden();
+  expect(await violations(page, { within: 'dialog' })).toEqual([]);
+  await dialog.getByRole('radio', { name: secretWords.en.confirm }).check();
+  // A value is asked about once.
+  await dialog.getByRole('button', { name: w.close }).click();
+  await pressInLabMenu(page, en.shareLab);
   await expect(dialog.getByRole('textbox')).toHaveValue(/\/en\/lab\/#1[\w-]+$/);
   expect(await violations(page, { within: 'dialog' })).toEqual([]);
+  await expect(dialog.getByRole('radio')).toHaveCount(0);
   const link = await dialog.getByRole('textbox').inputValue();
   // The moment before the note was written.
   await dialog.getByRole('combobox').selectOption({ index: 1 });

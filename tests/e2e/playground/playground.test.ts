@@ -142,7 +142,7 @@ test(
     await page.getByRole('button', { name: en.shareLab }).click();
     const warning = page.getByRole('dialog').getByRole('alert');
     await expect(warning.getByRole('listitem')).toHaveText(
-      'In /root/shop.yml on swarm-manager: a password or token services: # TOKEN=•••',
+      'In /root/shop.yml on swarm-manager: services: # TOKEN=hunter2',
     );
     const link = page.getByRole('dialog').getByRole('textbox');
     await expect(link).toBeHidden();
@@ -150,7 +150,7 @@ test(
       await expect(link).toHaveValue(/#1/);
       return JSON.stringify(await fromText((await link.inputValue()).split('#')[1]!)).includes('hunter2');
     };
-    await page.getByRole('radio', { name: secretWords.en.madeUp }).check();
+    await page.getByRole('radio', { name: secretWords.en.confirm }).check();
     expect(await isInLink()).toBe(true);
     await page.getByRole('radio', { name: secretWords.en.cut }).check();
     expect(await isInLink()).toBe(false);

@@ -3,7 +3,7 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { engines } from '../../../src/emulator/api/releases.ts';
 import { createLab, headerOf, runCommand, topologyOf, type Lab } from '../../../src/lab/index.ts';
 import { diagnose } from '../../../src/lessons/index.ts';
-import { latinKeys } from '../../../src/lessons/model/keyboard.ts';
+import { latinKeys } from '../../../src/text/keyboard.ts';
 import { tipAfter } from './tips.ts';
 
 /*

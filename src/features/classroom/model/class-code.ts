@@ -1,4 +1,4 @@
-import { latinKeys } from '../../../lessons/model/keyboard.ts';
+import { latinKeys } from '../../../text/keyboard.ts';
 
 /** A code as it is typed: with capitals, blanks, full-width letters, or the keyboard set to Korean. */
 export const codeFrom = (typed: string): string =>

@@ -1,4 +1,5 @@
-import { withoutSecrets } from '../../../sharing/secrets/index.ts';
+import type { Lesson } from '../../../lessons/model/schema.ts';
+import { commandWithoutValues } from '../../../sharing/private/masks.ts';
 import { isByLearner } from '../../../client/script.ts';
 import type { LabHeader, ScriptLine } from '../../../lab/index.ts';
 import { progressLimits, type Action, type Batch, type BatchAnswer, type LearnerProgress } from './protocol.ts';
@@ -19,6 +20,8 @@ export interface LearnerState {
   /** The lab's time. */
   readonly now: number;
   readonly standing: LearnerProgress | undefined;
+  /** The lesson that the standing is in. The board may show its values. */
+  readonly lesson?: Lesson | undefined;
   readonly hand: boolean;
   readonly agreed: boolean;
 }
@@ -129,7 +132,7 @@ export class Sender {
       batch: this.#batch,
       ...slice.fields,
       now,
-      ...(standing ? { standing: shortened(standing) } : {}),
+      ...(standing ? { standing: shortened(standing, state.lesson) } : {}),
       hand,
       agreed,
     };
@@ -179,12 +182,12 @@ const activityIn = ({ lines, hand, agreed, standing }: LearnerState): string =>
  * Cuts progress down to what the server accepts. A condition's text can quote anything that the learner has made,
  * and the command shows on a board that others may see.
  */
-function shortened({ unmet, command, hints, ...rest }: LearnerProgress): LearnerProgress {
+function shortened({ unmet, command, hints, ...rest }: LearnerProgress, lesson?: Lesson): LearnerProgress {
   const cut = (text: string): string => text.slice(0, progressLimits.text);
   return {
     ...rest,
     hints: Math.min(hints, progressLimits.hints),
-    ...(command === undefined ? {} : { command: withoutSecrets(cut(command)) }),
+    ...(command === undefined ? {} : { command: cut(commandWithoutValues(cut(command), lesson)) }),
     ...(unmet && {
       unmet: {
         name: unmet.name.slice(0, progressLimits.name),

@@ -2,7 +2,7 @@ import { startsWith } from '../../../client/script.ts';
 import type { LabStore } from '../../../client/storage/lab-store.ts';
 import { solutionKey, type SavedLab } from '../../../client/storage/saved-lab.ts';
 import type { Lesson } from '../../../lessons/model/schema.ts';
-import { joinSecrets, secretsInLab, type FoundSecret } from '../../../sharing/secrets/index.ts';
+import { joinValues, ownValuesInLab, type OwnValue } from '../../../sharing/private/index.ts';
 
 /** What a hand-in contains. Replaying the labs proves that the goals of the steps were met. */
 export interface HandedIn {
@@ -12,19 +12,23 @@ export interface HandedIn {
 
 export interface SearchedSolutions {
   readonly all: HandedIn;
-  readonly secrets: readonly FoundSecret[];
-  /** Without the steps whose labs have secrets. */
-  readonly withoutSecrets: HandedIn;
+  readonly values: readonly OwnValue[];
+  /** Without the steps whose labs have those values. */
+  readonly withoutValues: HandedIn;
 }
 
-/** The stored labs in which these steps were solved, for a hand-in, and the secrets in them. */
+/**
+ * The stored labs in which these steps were solved, for a hand-in, and the learner's own values in them.
+ * @param unconfirmed keeps the values that are still to be asked about
+ */
 export async function searchSolutions(
   store: LabStore,
   lesson: Lesson,
   steps: readonly string[],
+  unconfirmed: (found: readonly OwnValue[]) => readonly OwnValue[],
 ): Promise<SearchedSolutions> {
   const stored = await store.read((labs) => Promise.all(steps.map((step) => labs.get(solutionKey(lesson.id, step)))));
-  const found = stored.map((lab) => (lab ? secretsInLab(lab, lesson) : []));
+  const found = stored.map((lab) => (lab ? unconfirmed(ownValuesInLab(lab, lesson)) : []));
   // A step's lab may already have a value that only a later command reveals as a secret.
   const hasSecrets = (lab: SavedLab): boolean =>
     stored.some(
@@ -34,8 +38,8 @@ export async function searchSolutions(
   const isClean = stored.map((lab) => !lab || !hasSecrets(lab));
   return {
     all: { solved: steps, labs: distinctLabs(stored) },
-    secrets: joinSecrets(found),
-    withoutSecrets: {
+    values: joinValues(found),
+    withoutValues: {
       solved: steps.filter((_, i) => isClean[i]),
       labs: distinctLabs(stored.filter((_, i) => isClean[i])),
     },

@@ -53,7 +53,7 @@ export default function FindingLab({ rehearsal, hidden, finding, t, onClose }: P
   const [publicCopy] = useState(() => {
     const { lab: copy, pauseAt: until } = replayIn(hidden);
     const script = { header: copy.header, lines: copy.lines.filter(({ at }) => at <= until) };
-    return { script, until, about: w.watch.shared };
+    return { script, until, about: w.watch.shared, hasNoValues: true };
   });
   const [page] = useState(() => {
     const [start, startAt] = [replay.lab, finding && replay.pauseAt];

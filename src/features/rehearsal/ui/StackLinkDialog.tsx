@@ -1,12 +1,12 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { isStackName, maxStackBytes, stackFragment, type LinkedStack } from '../../../sharing/index.ts';
-import { filePassage, findSecrets } from '../../../sharing/secrets/index.ts';
+import { filePassage, ownValues } from '../../../sharing/private/index.ts';
 import { fill, type Messages } from '../../../ui/words/index.ts';
 import { Dialog } from '../../../ui/controls/Dialog.tsx';
 import { pageAddress } from '../../../ui/layout/site-root.ts';
 import { CodeToCopy } from '../../../ui/sharing/CodeToCopy.tsx';
-import { SecretsGate } from '../../../ui/sharing/SecretsGate.tsx';
+import { ValuesGate } from '../../../ui/sharing/ValuesGate.tsx';
 import { useRehearsal } from './context.ts';
 import * as formsCss from '../../../ui/controls/forms.module.css';
 
@@ -23,7 +23,7 @@ export default function StackLinkDialog({ stack, t, onClose }: Props & { onClose
   const { locale, w } = useRehearsal();
   const { name, file } = stack;
   const isTooLarge = new Blob([file]).size > maxStackBytes;
-  const found = useMemo(() => findSecrets([filePassage(`${name}.yml`, file)]), [name, file]);
+  const found = useMemo(() => ownValues([filePassage(`${name}.yml`, file)]), [name, file]);
   return (
     <Dialog locale={locale} title={w.link.title} onClose={onClose}>
       <div class={formsCss.fields}>
@@ -33,7 +33,7 @@ export default function StackLinkDialog({ stack, t, onClose }: Props & { onClose
             {isTooLarge ? fill(w.link.tooLarge, { n: maxStackBytes / 1024 }) : w.link.longName}
           </p>
         ) : (
-          <SecretsGate {...{ locale, found }}>{() => <StackLink {...{ stack, t }} />}</SecretsGate>
+          <ValuesGate {...{ locale, found }}>{() => <StackLink {...{ stack, t }} />}</ValuesGate>
         )}
       </div>
     </Dialog>

@@ -1,6 +1,6 @@
 import { useCallback, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
-import { latinKeys } from '../../../lessons/model/keyboard.ts';
+import { latinKeys } from '../../../text/keyboard.ts';
 import { withPlainSigns } from './plain-text.ts';
 import { ShellLine } from './shell-line.ts';
 import { keepUnsentLine, readUnsentLine } from './unsent-line.ts';

@@ -159,16 +159,16 @@ describe('large labs', () => {
 
   test('progress with very long texts is shortened instead of refused', async () => {
     const room = await startClass();
-    const long = 'a'.repeat(5_000);
+    const long = 'a '.repeat(2_500);
     const unmet = { name: long, text: { en: long, ko: long } };
     await new Page(room).change({ standing: { ...standing, command: long, unmet, hints: 5_000 } });
-    expect((await room.row()).standing).toMatchObject({ solved: ['run'], command: 'a'.repeat(1_000) });
+    expect((await room.row()).standing).toMatchObject({ solved: ['run'], command: 'a '.repeat(500) });
   });
 
   test("the board doesn't show the password in a learner's last command", async () => {
     const room = await startClass();
-    await new Page(room).change({ standing: { ...standing, command: 'docker login -u ann -p Tr0ub4dor-real' } });
-    expect((await room.row()).standing?.command).toBe('docker login -u ann -p •••');
+    await new Page(room).change({ standing: { ...standing, command: 'docker login -u me -p Tr0ub4dor-real' } });
+    expect((await room.row()).standing?.command).toBe('docker login -u me -p •••');
   });
 
   test('inputs past the limit mark the lab as too large, and the rest of the batch counts', async () => {

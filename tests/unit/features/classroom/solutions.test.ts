@@ -28,8 +28,10 @@ test('a hand-in is searched in every lab that solved a step, and can leave those
   };
   const stored = Object.entries(labs).map(([step, each]) => [solutionKey('nodes', step), each] as const);
   const store = new LabStore(new MemoryBackend(Object.fromEntries(stored)));
-  const { all, secrets, withoutSecrets } = await searchSolutions(store, lesson, Object.keys(labs));
+  const { all, values, withoutValues } = await searchSolutions(store, lesson, Object.keys(labs), (found) => found);
   expect(all.labs).toEqual([labs.three, labs.afterReset]);
-  expect(secrets.map(({ excerpt }) => excerpt)).toEqual(['echo ••• > a']);
-  expect(withoutSecrets).toEqual({ solved: ['one', 'afterReset'], labs: [labs.one, labs.afterReset] });
+  expect(values.map(({ value }) => value)).toEqual(['hunter2']);
+  expect(withoutValues).toEqual({ solved: ['one', 'afterReset'], labs: [labs.one, labs.afterReset] });
+  const confirmed = await searchSolutions(store, lesson, Object.keys(labs), () => []);
+  expect(confirmed.withoutValues).toEqual(all);
 });

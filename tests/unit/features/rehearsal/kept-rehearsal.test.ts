@@ -6,6 +6,7 @@ import {
   keptRehearsal,
   takeHandedOver,
 } from '../../../../src/features/rehearsal/ui/state/saved-draft.ts';
+import { exampleProject, examples } from '../../../../src/features/rehearsal/ui/state/examples.ts';
 import { memoryStorage } from '../../ui/memory-storage.ts';
 import { handOverStack } from '../../../../src/ui/storage/handed-over-stack.ts';
 
@@ -34,14 +35,24 @@ test('the draft outlives a new release, but the report does not', () => {
   expect(keptRehearsal('two')).toEqual({ draft });
 });
 
-test('without enough room, the report goes first and then the swarm', () => {
+test('without enough room, the report goes first', () => {
   storageOf(1_000);
   expect(keepRehearsal({ draft, report }, '')).toBe(true);
   expect(keptRehearsal('')).toEqual({ draft });
-  expect(keepRehearsal({ draft: { ...draft, swarm: 'a'.repeat(2_000) } }, '')).toBe(false);
-  expect(keptRehearsal('')).toEqual({ draft });
-  expect(keepRehearsal({ draft: { ...draft, stack: 'a'.repeat(2_000) } }, '')).toBe(false);
+  expect(keepRehearsal({ draft: { ...draft, stack: stack.repeat(100) } }, '')).toBe(false);
   expect(keptRehearsal('')).toBeUndefined();
+});
+
+test('an imported swarm is never stored, and neither is its report', () => {
+  storageOf(Infinity);
+  expect(keepRehearsal({ draft: { ...draft, swarm: '[]' }, report }, '')).toBe(true);
+  expect(keptRehearsal('')).toEqual({ draft });
+});
+
+test.each(Object.entries(examples))('the example %s is stored whole', (_, example) => {
+  storageOf(Infinity);
+  keepRehearsal({ draft: { ...emptyDraft, ...example, texts: exampleProject } }, '');
+  expect(keptRehearsal('')?.draft).toEqual({ ...emptyDraft, ...example, texts: exampleProject });
 });
 
 test('a draft from the former form opens with all its fields', () => {

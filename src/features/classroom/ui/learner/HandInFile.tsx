@@ -3,7 +3,8 @@ import type { JSX } from 'preact';
 import { SharingError, toText } from '../../../../sharing/index.ts';
 import { saveFile } from '../../../../ui/controls/save-file.ts';
 import { useLab } from '../../../../ui/lab/context.tsx';
-import { SecretsGate } from '../../../../ui/sharing/SecretsGate.tsx';
+import { useUnconfirmed } from '../../../../ui/sharing/confirmed-values.ts';
+import { ValuesGate } from '../../../../ui/sharing/ValuesGate.tsx';
 import { fill } from '../../../../ui/words/index.ts';
 import { secretWords } from '../../../../ui/words/sections/secret.ts';
 import { writeHandIn } from '../../model/hand-in-file.ts';
@@ -18,6 +19,7 @@ export function HandInFile(): JSX.Element | null {
   const [name, setName] = useState(() => pagePerson()?.name ?? '');
   const [problem, setProblem] = useState('');
   const [solutions, setSolutions] = useState<SearchedSolutions>();
+  const unconfirmed = useUnconfirmed();
   const { lesson, progress } = runner!;
   const { revision, steps } = progress.furthestRevision;
   const solvedIds = steps.filter((id) => progress.isSolved(id)).join(' ');
@@ -25,13 +27,13 @@ export function HandInFile(): JSX.Element | null {
     let isLatest = true;
     lab
       .save()
-      .then(() => searchSolutions(store, lesson, solvedIds.match(/\S+/g) ?? []))
+      .then(() => searchSolutions(store, lesson, solvedIds.match(/\S+/g) ?? [], unconfirmed))
       .then(
         (searched) => isLatest && setSolutions(searched),
         () => setProblem(t.progressLost),
       );
     return () => (isLatest = false);
-  }, [lab, store, lesson, solvedIds, t]);
+  }, [lab, store, lesson, solvedIds, t, unconfirmed]);
   const save = async ({ solved, labs }: HandedIn): Promise<void> => {
     const texts = labs.map((each) => toText({ script: each, until: each.now, lesson: lesson.id }));
     saveFile(
@@ -60,19 +62,19 @@ export function HandInFile(): JSX.Element | null {
     </div>
   );
   const titles = solutions?.all.solved
-    .filter((step) => !solutions.withoutSecrets.solved.includes(step))
+    .filter((step) => !solutions.withoutValues.solved.includes(step))
     .map((step) => lesson.steps.find(({ id }) => id === step)?.title[locale] ?? step);
   return (
     <>
       {solutions && (
-        <SecretsGate
+        <ValuesGate
           locale={locale}
-          found={solutions.secrets}
+          found={solutions.values}
           leaveOut={fill(s.withoutSteps, { steps: titles!.join(', ') })}
           advice={`${s.readable} ${s.solveAgain}`}
         >
-          {(leavesOut) => form(leavesOut ? solutions.withoutSecrets : solutions.all)}
-        </SecretsGate>
+          {(leavesOut) => form(leavesOut ? solutions.withoutValues : solutions.all)}
+        </ValuesGate>
       )}
       {problem !== '' && <p role="alert">{problem}</p>}
     </>

@@ -330,7 +330,8 @@ export class Learner {
     const { run } = this.#page.lab;
     if (!run || run.recording) return undefined;
     const { header, lines, now } = run;
-    return { lab: this.#runNumber, header, lines, now, standing: this.#progress(this.#page), hand, agreed };
+    const [standing, lesson] = [this.#progress(this.#page), this.#page.lesson?.lesson];
+    return { lab: this.#runNumber, header, lines, now, standing, lesson, hand, agreed };
   }
 
   #progress({ lab, lesson: runner, transcript }: LabPage): LearnerProgress | undefined {

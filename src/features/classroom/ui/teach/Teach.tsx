@@ -11,8 +11,8 @@ import type { PlanChoice } from '../../../plans/model/agenda.ts';
 import { LessonOptions, type LessonChoice } from './LessonOptions.tsx';
 import { PlanPicker } from './PlanPicker.tsx';
 import { StartClass } from './StartClass.tsx';
-import { filePassage, findSecrets } from '../../../../sharing/secrets/index.ts';
-import { SecretsGate } from '../../../../ui/sharing/SecretsGate.tsx';
+import { filePassage, ownValues } from '../../../../sharing/private/index.ts';
+import { ValuesGate } from '../../../../ui/sharing/ValuesGate.tsx';
 import { QrCode } from '../../../../ui/controls/QrCode.tsx';
 import { inBrowser } from '../../../../ui/controls/in-browser.tsx';
 import * as boxCss from '../../../../ui/controls/box.module.css';
@@ -109,7 +109,7 @@ function LinkMaker(props: {
       ...(written.length > 0 ? { hints: written } : {}),
       ...(made.length > 0 ? { files: made } : {}),
     });
-  const secrets = findSecrets(made.map(({ path, content }) => filePassage(path, content)));
+  const values = ownValues(made.map(({ path, content }) => filePassage(path, content)));
   /** The most characters for which a phone still reads the QR code from the back of a room. */
   const fitsCode = link.length < 1000;
   return (
@@ -147,7 +147,7 @@ function LinkMaker(props: {
             onInput={(event) => setFiles(event.currentTarget.value)}
           />
         </label>
-        <SecretsGate locale={props.locale} found={secrets}>
+        <ValuesGate locale={props.locale} found={values}>
           {() => (
             <>
               <label>
@@ -160,7 +160,7 @@ function LinkMaker(props: {
               {page !== '' && fitsCode && <QrCode text={link} label={w.qr} />}
             </>
           )}
-        </SecretsGate>
+        </ValuesGate>
       </div>
     </section>
   );

@@ -15,8 +15,8 @@ import { incidentDebriefWords, incidentWords } from '../../words/index.ts';
 import { Icon } from '../../../../ui/controls/icons.tsx';
 import { richText } from '../../../../ui/controls/RichText.tsx';
 import { saveFile } from '../../../../ui/controls/save-file.ts';
-import { secretsInLab } from '../../../../sharing/secrets/index.ts';
-import { SecretsGate } from '../../../../ui/sharing/SecretsGate.tsx';
+import { ownValuesInLab } from '../../../../sharing/private/index.ts';
+import { ValuesGate } from '../../../../ui/sharing/ValuesGate.tsx';
 import { secretWords } from '../../../../ui/words/sections/secret.ts';
 import { DebriefTimeline } from './DebriefTimeline.tsx';
 import { ShortestPath } from './ShortestPath.tsx';
@@ -58,7 +58,7 @@ export function IncidentDebrief({
   const looseEnds = typeof found === 'string' ? [] : found;
   const w = incidentDebriefWords[locale];
   const { id, faults, oddities } = debrief.incident;
-  const secrets = useMemo(() => secretsInLab(ended.lab, ended.incident.lesson), [ended]);
+  const values = useMemo(() => ownValuesInLab(ended.lab, ended.incident.lesson), [ended]);
   const save = (): void =>
     saveFile(
       `post-mortem-${formatIncidentId(id)}.md`,
@@ -106,14 +106,14 @@ export function IncidentDebrief({
               </div>
             ))}
             <div class={css.acts}>
-              <SecretsGate locale={locale} found={secrets} advice={secretWords[locale].doNotShare}>
+              <ValuesGate locale={locale} found={values} advice={secretWords[locale].doNotShare}>
                 {() => (
                   <button type="button" class="btn s" onClick={save}>
                     <Icon name="save" size={14} />
                     {w.save}
                   </button>
                 )}
-              </SecretsGate>
+              </ValuesGate>
             </div>
           </section>
           {oddities.length > 0 && (

@@ -9,8 +9,9 @@ import { fill, type Locale } from '../../../../ui/words/index.ts';
 import { shiftWords } from '../../words/index.ts';
 import { saveFile } from '../../../../ui/controls/save-file.ts';
 import { fromText } from '../../../../sharing/index.ts';
-import { joinSecrets, secretsInLab, type FoundSecret } from '../../../../sharing/secrets/index.ts';
-import { SecretsGate } from '../../../../ui/sharing/SecretsGate.tsx';
+import { joinValues, ownValuesInLab, type OwnValue } from '../../../../sharing/private/index.ts';
+import { unconfirmed } from '../../../../ui/sharing/confirmed-values.ts';
+import { ValuesGate } from '../../../../ui/sharing/ValuesGate.tsx';
 import { secretWords } from '../../../../ui/words/sections/secret.ts';
 import * as formsCss from '../../../../ui/controls/forms.module.css';
 
@@ -19,12 +20,12 @@ interface Props {
   progress: ShiftProgress;
 }
 
-/** The secrets in each attempt. Those of an incident are in its set-up. A lab that can't be read reveals nothing. */
-const secretsIn = (finished: ShiftProgress['finished']): Promise<FoundSecret[][]> =>
+/** The learner's own values in each attempt. Those of an incident are in its set-up. A lab that can't be read reveals nothing. */
+const valuesIn = (finished: ShiftProgress['finished']): Promise<OwnValue[][]> =>
   Promise.all(
     finished.map(({ lab }) =>
       fromText(lab).then(
-        ({ script }) => secretsInLab(script, setUpOf(script)),
+        ({ script }) => unconfirmed()(ownValuesInLab(script, setUpOf(script))),
         () => [],
       ),
     ),
@@ -37,19 +38,19 @@ const setUpOf = ({ lines }: Script): readonly ScriptLine[] =>
 export function HandInForm({ locale, progress }: Props): JSX.Element | null {
   const w = secretWords[locale];
   const { finished } = progress;
-  const [searched, setSearched] = useState<{ count: number; found: FoundSecret[][] }>();
-  useEffect(() => void secretsIn(finished).then((found) => setSearched({ count: finished.length, found })), [finished]);
+  const [searched, setSearched] = useState<{ count: number; found: OwnValue[][] }>();
+  useEffect(() => void valuesIn(finished).then((found) => setSearched({ count: finished.length, found })), [finished]);
   if (searched?.count !== finished.length) return null;
-  const affected = searched.found.flatMap((secrets, i) => (secrets.length > 0 ? i : []));
+  const affected = searched.found.flatMap((values, i) => (values.length > 0 ? i : []));
   return (
-    <SecretsGate
+    <ValuesGate
       locale={locale}
-      found={joinSecrets(searched.found)}
+      found={joinValues(searched.found)}
       leaveOut={fill(w.withoutIncidents, { numbers: affected.map((i) => i + 1).join(', ') })}
       advice={w.readable}
     >
       {(leavesOut) => <NameForm {...{ locale, progress }} leftOut={leavesOut ? affected : []} />}
-    </SecretsGate>
+    </ValuesGate>
   );
 }
 

@@ -1,6 +1,6 @@
 import { say, type Text, type Values } from '../../../../i18n/text.ts';
 import { withoutUnused } from '../../../../lab/rules/compose-project.ts';
-import { withoutSecrets } from '../../../../sharing/secrets/index.ts';
+import { messageWithoutValues } from '../../../../sharing/private/masks.ts';
 import { projectIn, relative } from './folder.ts';
 import { guideText } from './output/advice.ts';
 import { labelCommands, networkCommands } from './output/commands.ts';
@@ -124,7 +124,7 @@ export function convert(folder: Folder, given: Options = {}): Conversion | Refus
     return refusal(refusalWords.registry);
   const read = projectIn(folder, options);
   if (!read.ok) {
-    const message = withoutSecrets(read.message.replaceAll(`${folder.directory}/`, ''));
+    const message = messageWithoutValues(read.message.replaceAll(`${folder.directory}/`, ''));
     const missingFile = read.missingFile && relative(folder.directory, read.missingFile);
     return { ...refusal(refusalWords.unreadable, { message }), ...(missingFile && { missingFile }) };
   }

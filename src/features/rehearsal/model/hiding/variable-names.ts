@@ -1,3 +1,4 @@
+import { isPasswordName } from '../../../../sharing/private/harmless.ts';
 import type { Reference } from '../references.ts';
 
 /*
@@ -13,17 +14,13 @@ const lowerCase = /^[a-z]+\d{0,2}(_([a-z]+\d{0,2}|\d{1,2}))*$/;
 const commonWord =
   /PASS(WORD|WD|PHRASE)?$|^(PWD?|SECRET|TOKEN|(API)?KEY|HASH(ED)?|SALT|AUTH|CREDENTIALS|USER(S|NAME)?|NAME|ID|DB|HOST|PORT|UR[LI]|DOMAIN|TAG|VERSION|ENV|FILE|PATH|DIR)$/;
 
-/** The name of a setting or option that takes a password. */
-const secretSetting =
-  /(pass(word|wd|phrase)?|pwd?|secret|token|key(_base)?|auth|users|credentials|hash|salt)_?\d*$|^-[pau]$/i;
-
 const wordsOf = (name: string): string[] => name.toUpperCase().split(/[^A-Z\d]+/);
 
 /** Whether the text leads up to a password: `DB_PASSWORD=`, `--requirepass `, `-p` or `postgres://user:`. */
 function expectsPassword(lead: string): boolean {
   const [word = '', previous = ''] = lead.split(/\s+/).reverse();
   const settings = [...word.split('=').slice(0, -1), previous.includes('$') ? '' : previous.replace(/[:=]$/, '')];
-  return settings.some((each) => secretSetting.test(each)) || /(^|=)-p|:\/\/[^/@:]*:[^@]*$/.test(word);
+  return settings.some((each) => isPasswordName(each)) || /(^|=)-p|:\/\/[^/@:]*:[^@]*$/.test(word);
 }
 
 /** Whether a reference is a part of its value by itself, rather than the middle of a word. Passwords have punctuation too. */
@@ -51,8 +48,8 @@ export function seemsVariable(reference: Reference, setting: string): boolean {
   if (isBraced) return isUpper || isLower || isAlone;
   const ownWords = wordsOf(`${setting} ${/^\w+(?==)/.exec(before)?.[0] ?? ''}`);
   const isFamiliar = wordsOf(name).some((word) => commonWord.test(word) || ownWords.includes(word));
-  if (isPassword && !isFamiliar) return false;
-  if (name.includes('_')) return isUpper ? isAlone || isFamiliar : isLower && isAlone;
+  if (!isFamiliar) return false;
+  if (name.includes('_')) return isUpper || (isLower && isAlone);
   if (hasLiteralDollar(reference)) return false;
-  return isUpper ? isAlone || (isFamiliar && !isPassword) : isLower && isAlone && isFamiliar && !isPassword;
+  return isUpper ? isAlone || !isPassword : isLower && isAlone && !isPassword;
 }

@@ -5,13 +5,14 @@ import { concatBytes, randomBytes } from '@noble/hashes/utils.js';
 import { gzipSync, strToU8 } from 'fflate';
 import { createTar } from 'nanotar';
 import type { OutputFile } from '../../model/convert/index.ts';
-import { lockedPath } from '../../model/convert/passwords.ts';
 import { shellWord } from '../../../../shell/shell-word.ts';
 
 /*
  * No .gitignore inside a zip file can keep that file out of Git, an image or a chat. So a download's private files are
  * encrypted, in a form that a server opens with OpenSSL and tar. Pages over plain http have no `crypto.subtle`.
  */
+
+const lockedPath = 'passwords.enc';
 
 /** OpenSSL's default. The key is random, so more rounds would add nothing. */
 const ROUNDS = 10_000;

@@ -6,8 +6,8 @@ import { takeHandedOverStack } from '../../../../ui/storage/handed-over-stack.ts
 import { tabStore } from '../../../../ui/storage/safe-store.ts';
 
 /*
- * Keeps the rehearsal page's inputs and report across reloads. Passwords are left out, but no search finds them all. So the
- * rest goes into sessionStorage, which no other tab can read. Visit.astro drops it once the tab has stopped.
+ * Keeps the rehearsal page's inputs and report across reloads. Private values are left out, but the rest is still the
+ * visitor's own. So it goes into sessionStorage, which no other tab can read. Visit.astro drops it once the tab has stopped.
  */
 
 const key = (): string => inCourse('swarmbox:rehearsal:3');
@@ -49,8 +49,7 @@ export function keptRehearsal(release: string): KeptRehearsal | undefined {
 }
 
 /**
- * Browsers only keep a few megabytes. If there's no room, the report goes first, since it can be computed again, and then the
- * swarm's description.
+ * Browsers only keep a few megabytes. If there's no room, the report goes first, since it can be computed again.
  *
  * @returns whether there was room for the draft
  */
@@ -62,9 +61,7 @@ export function keepRehearsal(kept: KeptRehearsal, release: string): boolean {
   // An older draft must not come back in place of one that doesn't fit.
   for (const name of [formerKey, key()]) tabStore.writeJson(name, undefined);
   const store = (value: Stored): boolean => tabStore.writeJson(key(), value);
-  if (store({ draft, report, release }) || store({ draft })) return true;
-  store({ draft: { ...draft, swarm: '' } });
-  return false;
+  return store({ draft, report, release }) || store({ draft });
 }
 
 /** A draft with the file that another page has handed over. It can be taken only once. */

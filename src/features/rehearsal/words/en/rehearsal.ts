@@ -52,7 +52,7 @@ export const rehearsal = {
     unset: 'Not set',
     show: 'Show the value of {name}',
     privacy:
-      'Values stay in this tab until you close it, and passwords until you reload. The report on this page shows them. Exported reports and shared labs hide them, except in harmless fields such as an image’s tag. If a variable has no value, the report says what it used instead.',
+      'Values stay in this tab. A reload only keeps plainly harmless ones, such as small numbers. The report on this page shows them. Exported reports and shared labs hide them, except in harmless fields such as an image’s tag. If a variable has no value, the report says what it used instead.',
     paste: 'Paste a .env file',
     envFile: 'Contents of your .env file',
     done: 'Done',
@@ -102,7 +102,8 @@ export const rehearsal = {
     exampleRemoved: 'The example’s running version was removed.',
   },
   beforeFix: 'Before the fix:',
-  lackingPasswords: 'This page doesn’t store passwords. Enter them again where it says {placeholder}, in {names}.',
+  lackingPasswords:
+    'This page doesn’t store values that could be passwords. Enter them again where it says {placeholder}, in {names}.',
   notKept: 'Your browser can’t store all of this input, so you’ll lose some of it if you reload.',
   start: 'Rehearse',
   again: 'Rehearse again',

@@ -54,7 +54,7 @@ export const rehearsal: typeof en.rehearsal = {
     unset: '값 없음',
     show: '{name} 값 보기',
     privacy:
-      '값은 이 탭에만 남고 탭을 닫으면 사라져요. 비밀번호는 새로고침만 해도 사라져요. 이 화면의 보고서에는 그대로 나오지만, 보고서를 내보내거나 실습을 공유할 때는 이미지 태그처럼 민감하지 않은 필드만 빼고 숨겨요. 값이 없는 변수를 어떻게 처리했는지는 보고서에 나와요.',
+      '값은 이 탭에만 남고 탭을 닫으면 사라져요. 새로고침하면 작은 숫자처럼 민감하지 않은 값만 남아요. 이 화면의 보고서에는 그대로 나오지만, 보고서를 내보내거나 실습을 공유할 때는 이미지 태그처럼 민감하지 않은 필드만 빼고 숨겨요. 값이 없는 변수를 어떻게 처리했는지는 보고서에 나와요.',
     paste: '.env 파일 붙여 넣기',
     envFile: '.env 파일의 내용',
     done: '완료',
@@ -103,7 +103,7 @@ export const rehearsal: typeof en.rehearsal = {
     exampleRemoved: '예제에 들어 있던 운영 중인 버전을 지웠어요.',
   },
   beforeFix: '적용 전 결과:',
-  lackingPasswords: '비밀번호는 저장하지 않아요. 다음에서 {placeholder} 자리에 다시 입력하세요: {names}',
+  lackingPasswords: '비밀번호일 수도 있는 값은 저장하지 않아요. 다음에서 {placeholder} 자리에 다시 입력하세요: {names}',
   notKept: '입력한 내용을 브라우저에 다 저장하지 못했어요. 새로고침하면 일부가 사라져요.',
   start: '리허설 시작',
   again: '다시 리허설',

@@ -1,16 +1,16 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { exerciseFragment } from '../../../../sharing/exercise-address.ts';
-import { dataPassage, findSecrets } from '../../../../sharing/secrets/index.ts';
 import { attributeText } from '../../../../text/escape.ts';
 import { saveFile } from '../../../../ui/controls/save-file.ts';
 import { CodeToCopy } from '../../../../ui/sharing/CodeToCopy.tsx';
 import { packageMaker } from '../../../../ui/sharing/package-maker.ts';
-import { SecretsGate } from '../../../../ui/sharing/SecretsGate.tsx';
+import { ValuesGate } from '../../../../ui/sharing/ValuesGate.tsx';
 import { workshopWords } from '../../words/index.ts';
 import { draftFrom, textIn, type Json } from '../form/json-edits.ts';
 import { exerciseIn } from './draft.ts';
 import type { EditorProps } from './editor-props.ts';
+import { ownValuesInExercise } from './exercise-values.ts';
 import { mistakesOf } from './Findings.tsx';
 import * as sharingCss from '../../../../ui/sharing/sharing.module.css';
 import * as css from '../workshop.module.css';
@@ -30,14 +30,14 @@ export default function ExerciseExport(props: EditorProps): JSX.Element {
   // Readers only get what has passed its proof.
   const checked = typeof proof === 'object' && proof.mistakes.length === 0 ? proof.lesson?.exercise?.source : undefined;
   const exercise = useMemo(() => draftFrom(checked ?? ''), [checked]);
-  const found = useMemo(() => findSecrets([dataPassage(exercise)]), [exercise]);
+  const found = useMemo(() => ownValuesInExercise(exercise), [exercise]);
   const hasMistakes = mistakesOf(session).length > 0;
   return (
     <section class={`${sharingCss.share} ${css.share}`} aria-label={w.take}>
       {checked !== undefined && exercise ? (
-        <SecretsGate {...{ locale, found }}>
+        <ValuesGate {...{ locale, found }}>
           {() => <Published {...props} {...{ exercise }} source={checked} />}
-        </SecretsGate>
+        </ValuesGate>
       ) : (
         <p role="status">{hasMistakes ? w.takeFirst : w.unproved}</p>
       )}

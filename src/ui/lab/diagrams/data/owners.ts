@@ -1,4 +1,4 @@
-import { isSecretName } from '../../../../sharing/secrets/names.ts';
+import { isPasswordName } from '../../../../sharing/private/harmless.ts';
 import type { DataDetails, DeliveredFile } from '../../../../lab/details/data.ts';
 import type { ContainerView, ServiceView } from '../../../../lab/index.ts';
 import type { dataDiagramWords } from '../../../words/sections/data-diagram.ts';
@@ -116,4 +116,4 @@ export const isAboutDisks = (owner: Owner | undefined): boolean =>
   !owner?.references.length || mountsOf(owner.service).length > 0;
 
 /** Whether a variable, as `NAME=value`, has a password in plain text. */
-export const exposesSecret = (variable: string): boolean => isSecretName(variable.split('=')[0]!);
+export const exposesSecret = (variable: string): boolean => isPasswordName(variable.split('=')[0]!);

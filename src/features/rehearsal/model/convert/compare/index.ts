@@ -3,7 +3,7 @@ import type { EngineChoice } from '../../../../../lab/port.ts';
 import type { ComposeProject } from '../../../../../lab/rules/compose-project.ts';
 import type { Fact, Questions } from '../../../../../lab/stand-ins/facts.ts';
 import { StandInServers } from '../../../../../lab/stand-ins/servers.ts';
-import { withoutSecrets } from '../../../../../sharing/secrets/index.ts';
+import { messageWithoutValues } from '../../../../../sharing/private/masks.ts';
 import { quoted } from '../../../../../shell/shell-word.ts';
 import { namesOf } from '../declared.ts';
 import { projectIn, textIn, unknownHome } from '../folder.ts';
@@ -70,7 +70,7 @@ export async function compare(
   const isEdited = stack !== undefined && stack !== written;
   const failed = (verdict: Comparison['verdict'], template: Text, message: string): Comparison => ({
     verdict,
-    summary: say(template, { message: withoutSecrets(message) }),
+    summary: say(template, { message: messageWithoutValues(message) }),
     differences: [],
   });
   const refused = (message: string): Comparison =>

@@ -1,6 +1,6 @@
 /*
- * Turns the keys of a terminal into lines of text. A stored lab has nothing but its keys, so this follows the shell's
- * line editor as far as that's possible without running it.
+ * Turns the keys of a terminal into lines of text. The shells' own reports won't do: they need a replay, and have neither
+ * erased keys nor answers at prompts. Every printable key ends up in some line, however far the real line differs.
  */
 
 export interface TypedLine {
@@ -10,10 +10,6 @@ export interface TypedLine {
   /** Whether it was entered in this form. Text that was erased or cancelled is still in the script. */
   readonly isEntered: boolean;
 }
-
-/** The words that Tab may complete, and that the signs of a secret depend on. `service` keeps `se` ambiguous. */
-const vocabulary =
-  'docker secret service create login --password --password-stdin mysql mariadb mongosh redis-cli sshpass htpasswd';
 
 const keyPattern = /\x1b(?:\[[\d;]*[A-Za-z~]|O[A-Z])|[^\x00-\x1f\x7f]+|[^]/g;
 
@@ -56,7 +52,8 @@ export class LineEditor {
     else if (key === '\x1bH' || key === '\x01') this.#moveTo(0);
     else if (key === '\x1bF' || key === '\x05') this.#moveTo(Infinity);
     else if (key === '\x1bA' || key === '\x1bB') this.#recall(key === '\x1bA' ? 1 : -1);
-    else if (key === '\t') this.#complete();
+    // What Tab adds comes from the lab, so it only ends a word.
+    else if (key === '\t') this.#left += left.endsWith(' ') ? '' : ' ';
     // Ctrl-C discards a line. Ctrl-D, and the keys with which editors save and quit, end one.
     else if (key === '\x03') this.#cancel();
     else if ('\x04\x0f\x13\x18\x1b'.includes(key) && left + right !== '') this.#enter();
@@ -94,15 +91,5 @@ export class LineEditor {
   #recall(by: number): void {
     this.#depth = Math.min(this.#history.length, Math.max(0, this.#depth + by));
     this.#replace(this.#history[this.#history.length - this.#depth] ?? '', '');
-  }
-
-  #complete(): void {
-    const begun = this.#left.slice(this.#left.lastIndexOf(' ') + 1);
-    const only = (words: string): string | undefined => {
-      const matches = new Set(words.split(' ').filter((word) => word.startsWith(begun)));
-      return matches.size === 1 ? [...matches][0] : undefined;
-    };
-    const word = begun === '' ? undefined : (only(vocabulary) ?? only(this.#history.slice(-100).join(' ')));
-    if (word !== undefined) this.#left += `${word.slice(begun.length)} `;
   }
 }
