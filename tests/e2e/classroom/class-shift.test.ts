@@ -6,6 +6,7 @@ import { incidentsOf } from '../../../src/features/on-call/model/shift/incidents
 import { fill } from '../../../src/ui/words/index.ts';
 import { incidentDebriefWords, incidentWords, shiftWords } from '../../../src/features/on-call/words/index.ts';
 import { classWords, examWords, markWords } from '../../../src/features/classroom/words/index.ts';
+import { secretWords } from '../../../src/ui/words/sections/secret.ts';
 import { violations } from '../../support/axe.ts';
 import { startClassServer, type ClassServer } from './class-server.ts';
 import { joinAndContinue, startClass, teachLink } from './signing-in.ts';
@@ -70,6 +71,7 @@ test('a shift survives a reload, and the board grades its hand-in file', { tag: 
   await button(page, fill(w.reviewOf, { i: 1 })).click();
   await expect(page.locator('.incident-review_incident-review')).toContainText('Resolved');
   await button(page, w.backToResult).click();
+  await page.getByRole('radio', { name: secretWords.en.confirm }).check();
   await page.getByRole('textbox', { name: w.name }).fill('Ada');
   const file = await download(page, w.save);
 

@@ -48,7 +48,10 @@ export function seemsVariable(reference: Reference, setting: string): boolean {
   if (isBraced) return isUpper || isLower || isAlone;
   const ownWords = wordsOf(`${setting} ${/^\w+(?==)/.exec(before)?.[0] ?? ''}`);
   const isFamiliar = wordsOf(name).some((word) => commonWord.test(word) || ownWords.includes(word));
-  if (!isFamiliar) return false;
+  // Any setting may take a password, so an unfamiliar name must be a URL's host, or a whole value of several words.
+  const isWholeValue = name.includes('_') && /^(\w+=)?$/.test(before) && reference.after === '';
+  const isHost = /:\/\/(\S*@)?$/.test(before);
+  if (!isFamiliar && (isPassword || !isAlone || !(isHost || isWholeValue))) return false;
   if (name.includes('_')) return isUpper || (isLower && isAlone);
   if (hasLiteralDollar(reference)) return false;
   return isUpper ? isAlone || !isPassword : isLower && isAlone && !isPassword;
