@@ -56,7 +56,7 @@ function namesForDocker(args: readonly string[]): string[] {
   ];
 }
 
-function namesFor({ program, args }: Invocation): string[] {
+function namesFor({ program, args }: Invocation): readonly string[] {
   if (program.length > 1 && meant(program, ['docker'])) return namesForDocker(args);
   return takesNames.test(program) ? args : [];
 }

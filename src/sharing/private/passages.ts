@@ -86,7 +86,7 @@ function freeFormIn(value: unknown, key = ''): unknown {
 }
 
 /** The names that an imported swarm shows anyway. */
-export const namesInTwin = ({ objects, images = [] }: Twin): string[] => [
+export const namesInTwin = ({ objects, images }: Twin): string[] => [
   ...images,
   ...(JSON.stringify(objects).match(/(?<="(?:Name|Hostname|Image|com\.docker\.stack\.\w+)":")[^"]+/g) ?? []),
 ];

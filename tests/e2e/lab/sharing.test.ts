@@ -23,7 +23,7 @@ test('a lab is shared by a link, opened after a question, and continues from its
   await manager.run('echo "안녕" > note');
   await pressInLabMenu(page, en.shareLab);
   const dialog = page.getByRole('dialog', { name: w.title });
-  await expect(dialog.getByRole('mark')).toHaveText(['안녕']);
+  await expect(dialog.locator('mark')).toHaveText(['안녕']);
   await expect(dialog.getByRole('textbox')).toBeHidden();
   expect(await violations(page, { within: 'dialog' })).toEqual([]);
   await dialog.getByRole('radio', { name: secretWords.en.confirm }).check();

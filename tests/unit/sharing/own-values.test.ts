@@ -177,7 +177,7 @@ test.each([
   ['A=1', 'sunflower', ['swarm']],
 ])('an imported swarm with %j and the config %j', (variable, config, sources) => {
   const services = [{ Spec: { TaskTemplate: { ContainerSpec: { Env: [variable] } } } }];
-  const twin = { objects: { services, configs: [{ Spec: { Data: btoa(config) } }] } } as unknown as Twin;
+  const twin = { images: [], objects: { services, configs: [{ Spec: { Data: btoa(config) } }] } } as unknown as Twin;
   const script = { header: { ...header, twin }, lines: [] };
   const found = ownValuesInLab(script);
   expect(found.map(({ source }) => source)).toEqual(sources);
