@@ -1,6 +1,6 @@
 import { say, type Text, type Values } from '../../../../i18n/text.ts';
 import { withoutUnused } from '../../../../lab/rules/compose-project.ts';
-import { withoutSecrets } from '../../../../sharing/secrets/index.ts';
+import { messageWithoutValues } from '../../../../sharing/private/masks.ts';
 import { largestSource } from '../file-sizes.ts';
 import { limits } from '../limits.ts';
 import { isTooLarge, projectIn, relative } from './folder.ts';
@@ -128,7 +128,7 @@ export function convert(folder: Folder, given: Options = {}): Conversion | Refus
   const large = read.filesRead.find((path) => isTooLarge(folder, path));
   if (large) return refusal(refusalWords.tooLarge, { name: relative(folder.directory, large), n: largestSource / 1e6 });
   if (!read.ok) {
-    const message = withoutSecrets(read.message.replaceAll(`${folder.directory}/`, ''));
+    const message = messageWithoutValues(read.message.replaceAll(`${folder.directory}/`, ''));
     const missingFile = read.missingFile && relative(folder.directory, read.missingFile);
     return { ...refusal(refusalWords.unreadable, { message }), ...(missingFile && { missingFile }) };
   }
