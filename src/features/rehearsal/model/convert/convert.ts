@@ -8,6 +8,7 @@ import { freeTextIn, linesOf } from './output/free-text.ts';
 import { guide } from './output/guide.ts';
 import { keptFile, outsideFile } from './output/overrides.ts';
 import { stackFile } from './output/stack-file.ts';
+import { stepsFile } from './output/steps/index.ts';
 import { variablesFile } from './output/variables-file.ts';
 import { Plan, swarmName, type Draft } from './plan.ts';
 import { fates, keysWith } from './rules/fates.ts';
@@ -166,6 +167,7 @@ export function convert(folder: Folder, given: Options = {}): Conversion | Refus
     file('stack.yml', stack, freeText.length > 0),
     file('DEPLOY.md', guideText(guideParts, stack)),
     file('variables.sh', variables.text, true),
+    file('steps.sh', stepsFile(plan, isRemote), true),
     ...(work.outside.size > 0 ? [file('outside.yml', outsideFile(plan))] : []),
     ...(kept === undefined ? [] : [file('kept.yml', kept)]),
     ...plan.files,

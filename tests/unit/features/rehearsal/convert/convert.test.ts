@@ -28,6 +28,7 @@ describe('a converted project', () => {
     expect(files.filter(({ isPrivate }) => isPrivate).map(({ path }) => path)).toEqual([
       'stack.yml',
       'variables.sh',
+      'steps.sh',
       'configs/proxy-nginx-conf',
       'configs/proxy-site-key',
     ]);
@@ -59,16 +60,19 @@ describe('a converted project', () => {
       '>> "${STACK_PROJECT}/.dockerignore"',
       '--target app \\\n  --build-arg MODE="${STACK_ENV_MODE}"',
       'docker push',
-      'export STACK_DIGEST_DB=',
-      'pg_dumpall',
-      'docker compose -p shop down',
+      'steps.sh check',
+      'steps.sh cutover',
       'docker stack deploy',
       'docker stack ps',
+      'steps.sh finish',
+      'steps.sh back-up',
       'docker push',
       '--image "${STACK_REGISTRY}/shop:${STACK_RELEASE}" shop_migrate',
       'docker stack deploy',
       '> release.txt',
       'cp previous-release.txt release.txt',
+      'steps.sh restore',
+      'steps.sh back\n',
     ];
     let rest = file('DEPLOY.md');
     for (const command of commands) {
@@ -157,7 +161,7 @@ it('takes a registry with a slash at its end', () => {
 it('gives a database without a volume one, and copies its data there', () => {
   const { stack, file } = converted('services: { db: { image: "mysql:8" } }');
   expect(stack.services['db']).toMatchObject({ volumes: ['db-var-lib-mysql:/var/lib/mysql'] });
-  expect(file('DEPLOY.md')).toMatch(/compose -p shop stop &&\n\(set -o pipefail &&\ndocker cp .*:\/var\/lib\/mysql/);
+  expect(file('steps.sh')).toContain('targets=([shop_db-var-lib-mysql]=/var/lib/mysql)');
 });
 
 it.each([

@@ -1,53 +1,246 @@
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempDisposableSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { converted, shop } from './project.ts';
+
+/* What goes wrong on the way. tests/integration/rehearsal/deploy follows DEPLOY.md on a real swarm. */
+
+const anonymous = 'a'.repeat(64);
+
+/** A server without a stack, on which each service has one running container that is named after it. */
+const usualAnswers = `
+  ps*health=*|ps*swarm.service*|ps*namespace*|'service ls'*|'network ls'*) ;;
+  ps*compose.service=*) [[ $* =~ service=([a-z]+) ]]; [[ $* != *' -a'* && -e ../stopped ]] || echo "\${BASH_REMATCH[1]}";;
+  ps*' -a'*|ps*id=*) echo db;;
+  'node ls'*) echo node;;
+  *RestartPolicy*) echo db always:0 true db;;
+  *'slice .Name'*|*compose.service*) echo "\${@: -1}";;
+  *Config.Hostname*) echo 0123abcd;;
+  *RepoDigests*) echo postgres@sha256:16;;
+  *'{{.Driver}}{{range'*) echo local;;
+  'volume inspect shop_data') [ "$server" = old ] || grep -q is_remote=false steps.sh;;
+  'volume inspect'*|'network inspect'*) return 1;;
+  *'du -sk'*|*SizeRootFs*) echo 4;;
+  *'tar -cf'*) tar -cf - -T /dev/null;;
+  *'tar --numeric-owner'*) cat >/dev/null;;
+  'compose -p shop stop') touch ../stopped;;`;
 
 /** The result's folder, in which blocks of DEPLOY.md run with a shell function for Docker. */
 function server(...project: Parameters<typeof converted>) {
   const { files, file } = converted(...project);
   const blocks = [...file('DEPLOY.md').matchAll(/```sh\n([^`]*)```/g)].map(([, block]) => block!);
   const folder = mkdtempDisposableSync(join(tmpdir(), 'guide-'));
+  const cwd = join(folder.path, 'swarm');
+  const write = (path: string, content: string | Uint8Array): void => writeFileSync(join(cwd, path), content);
+  const read = (path: string): string => (existsSync(join(cwd, path)) ? readFileSync(join(cwd, path), 'utf8') : '');
   const unpack = (): void => {
-    for (const { path, content } of files) if (!path.includes('/')) writeFileSync(join(folder.path, path), content);
+    for (const { path, content } of files) if (!path.includes('/')) write(path, content);
   };
-  const bash = (script: string, docker = ':'): string =>
-    spawnSync('bash', ['-c', `OLD_SERVER=old STACK_PROJECT=$PWD; docker() { ${docker}; }\n${script}`], {
-      cwd: folder.path,
-      encoding: 'utf8',
-    }).stdout;
+  /** @param answers branches of a `case` on Docker's arguments */
+  const bash = (script: string, answers = '') => {
+    const docker = `docker() {
+      local server=here; if [ "$1" = -H ]; then server=old; shift 2; fi
+      echo "$*" >> ../calls; case "$*" in ${answers} ${usualAnswers} esac
+    }`;
+    write('../calls', '');
+    const { status, stdout, stderr } = spawnSync(
+      'bash',
+      ['-c', `export OLD_SERVER=old; ${docker}; export -f docker\n${script}`],
+      { cwd, encoding: 'utf8' },
+    );
+    return { ok: status === 0, said: stdout + stderr, calls: read('../calls') };
+  };
+  mkdirSync(cwd);
   unpack();
   return {
     ...folder,
     unpack,
-    run: (part: string, docker?: string, then = '') =>
-      bash(blocks.find((block) => block.includes(part))! + then, docker),
-    read: (path: string) => readFileSync(join(folder.path, path), 'utf8'),
-    variable: (name: string) => bash(`. ./variables.sh 2>/dev/null; printf %s "$${name}"`),
+    bash,
+    read,
+    write,
+    list: (path: string) => readdirSync(join(cwd, path)),
+    run: (part: string, answers?: string) =>
+      bash(
+        blocks.find((block) => block.includes(part))!,
+        answers,
+      ),
+    variable: (name: string) => bash(`. ./variables.sh 2>/dev/null; printf %s "$${name}"`).said,
   };
 }
 
-it('keeps the last backup if the next one fails', () => {
-  using at = server(shop);
-  at.run('pg_dumpall', 'echo orders');
-  at.run('pg_dumpall', 'return 1');
-  expect(at.read('backups/db.dump')).toBe('orders\n');
+const database = 'services: { db: { image: postgres, volumes: ["data:/var/lib/postgresql"] } }\nvolumes: { data: }';
+const withData = `services:
+  app: { image: "app:1", volumes: ["./uploads:/uploads"] }
+  db: { image: postgres, volumes: ["data:/var/lib/postgresql"] }
+  cache: { image: "redis:7" }
+volumes: { data: }`;
+const moved = { choices: { data: 'move' } };
+const cutover = 'steps.sh cutover &&';
+const deployed = "'service ls'*) echo service;;";
+const olderPostgres = `*'println .Name .Destination'*) echo ${anonymous} /var/lib/postgresql/data;;`;
+const hasFiles = "*'-type f'*) echo store/PG_VERSION;;";
+
+describe('before anything stops', () => {
+  it("shows a container's own files, without their folders and its mounts", () => {
+    using at = server(database);
+    const diff = String.raw`diff*) printf 'C /app\nA /app/my shop.db\nA /mnt\nD /gone\nC /run\nA /run/pid\n';;`;
+    const { ok, said } = at.run('steps.sh check', `${diff} *'{{println .Destination'*) echo /mnt;;`);
+    expect([ok, said.match(/(?<=^ {2}).*/gm)]).toEqual([true, ['/app/my shop.db']]);
+  });
+
+  it("doesn't list the files that it will copy into a volume", () => {
+    using at = server('services: { db: { image: "app:1", volumes: [/app/data] } }');
+    const { said } = at.run('steps.sh check', String.raw`diff*) printf 'A /app/data/a.db\nA /app/data.log\n';;`);
+    expect(said.match(/(?<=^ {2}).*/gm)).toEqual(['/app/data.log']);
+  });
+
+  it.each([
+    ["an anonymous volume that the stack doesn't keep", olderPostgres + hasFiles, '"- /var/lib/postgresql/data"'],
+    ['an unhealthy container', 'ps*health=*) echo db;;', 'db is unhealthy'],
+    ["a service that isn't in the stack", "'container inspect'*compose.service*) echo debug;;", 'no service debug'],
+    ['an app without containers', 'ps*) ;;', 'steps.sh install'],
+    ["a backup that doesn't fit", "*'du -sk'*) echo 999999999999999;;", 'Make room'],
+    [
+      "another app on the project's network",
+      '*.Scope*) echo local;; ps*network=*) echo 12ab blog;;',
+      'network shop_default: blog',
+    ],
+  ])('refuses %s', (_, answers, message) => {
+    using at = server(database);
+    const { ok, said, calls } = at.run(cutover, answers);
+    expect([ok, said]).toEqual([false, expect.stringContaining(message)]);
+    expect(calls).not.toMatch(/^update|shop stop|stack deploy/m);
+  });
+
+  it.each([
+    ['image', 'ghcr.io/team/shop-db:1'],
+    ['secret', 'shop_key_v1'],
+  ])("refuses to go on without the stack's %s", (kind, name) => {
+    using at = server({
+      'compose.yaml': 'services: { db: { build: ., secrets: [key] } }\nsecrets: { key: { file: key } }',
+      key: 'hush',
+    });
+    const { ok, said } = at.run('steps.sh check', `'${kind} inspect'*) return 1;;`);
+    expect([ok, said]).toEqual([false, expect.stringContaining(`the ${kind} ${name},`)]);
+  });
+
+  it("accepts an anonymous volume that is empty, or that the owner doesn't need", () => {
+    using at = server(database);
+    expect(at.run('steps.sh check', olderPostgres).ok).toBe(true);
+    at.write('disposable.txt', 'db /var/lib/postgresql/data\n');
+    expect(at.run('steps.sh check', olderPostgres + hasFiles).ok).toBe(true);
+  });
+
+  it.each([
+    ['a volume is here already', "'volume inspect shop_data') ;;", 'shop_data already exists'],
+    ["a volume isn't a plain one", "*'{{.Driver}}{{range'*) echo local nfs;;", 'shop_data has a driver'],
+  ])('copies nothing to another server if %s', (_, answers, message) => {
+    using at = server(database, moved);
+    const { said, calls } = at.run(cutover, answers);
+    expect([said, calls.includes('shop stop')]).toEqual([expect.stringContaining(message), false]);
+  });
+
+  it("doesn't replace a folder's files with the old server's", () => {
+    using at = server(withData, moved);
+    expect(at.bash('mkdir ../uploads; bash steps.sh check').ok).toBe(true);
+    at.write('../uploads/.photo', '');
+    expect(at.run('steps.sh check').said).toMatch(/already has files at .*\/uploads/);
+  });
 });
 
-it("leaves the app running if there's nothing to restore, or no database to restore it to", () => {
-  using at = server(shop);
-  expect(at.run('psql -q', 'echo "$1 $2"; [ "$2" != rm ]')).not.toContain('service rm');
-  at.run('pg_dumpall', 'echo orders');
-  expect(at.run('psql -q', 'echo "$1 $2"; [ "$1" = ps ]')).not.toContain('service rm');
-  expect(at.run('psql -q', 'echo "$1 $2"; [ "$2" != rm ]')).toContain('service rm');
+it.each([
+  ['several', String.raw`*RepoDigests*) printf 'mirror/postgres@sha256:1\npostgres@sha256:2\n';;`, '@sha256:2'],
+  ['none', '*RepoDigests*) ;;', ''],
+  [
+    "none in containerd's store",
+    "*RepoDigests*) ;; *'{{.Image}}'*) echo sha256:3;; *DriverStatus*) echo io.containerd.snapshotter.v1;;",
+    '@sha256:3',
+  ],
+  ['no container', 'ps*service=db*) ;;', ''],
+])('records the digest of an image that has %s', (_, answers, digest) => {
+  using at = server(database);
+  expect([at.run(cutover, answers).ok, at.variable('STACK_DIGEST_DB')]).toEqual([true, digest]);
+});
+
+describe('the cutover', () => {
+  it('copies the stopped data without a log, and removes no container', () => {
+    using at = server(database);
+    const { calls } = at.run(cutover);
+    expect(calls).toMatch(/^update --restart no db\n[^]*shop stop\n[^]*--log-driver none.*tar -cf[^]*^stack deploy/m);
+    expect(calls).not.toMatch(/^rm | down/m);
+    expect(at.list('backups/latest')).toEqual(['shop_data.tar']);
+  });
+
+  it('starts the app again if a copy breaks off', () => {
+    using at = server(withData);
+    const { ok, calls } = at.run(cutover, "*shop_data*'tar -cf'*) echo half; return 1;;");
+    expect([ok, at.list('backups')]).toEqual([false, []]);
+    expect(calls).toMatch(
+      /^volume rm -f shop_cache-data\n[^]*^update --restart always db\ncompose -p shop start db\n$/m,
+    );
+  });
+
+  it('copies nothing the second time, and deploys nothing beside a Compose app that runs again', () => {
+    using at = server(withData);
+    at.run(cutover);
+    expect(at.run(cutover)).toMatchObject({ ok: true, calls: expect.not.stringContaining('tar ') as string });
+    expect(at.run(cutover, 'ps*service=db*) echo db;;').calls).not.toContain('stack deploy');
+  });
+
+  it('installs an app that never ran', () => {
+    using at = server(withData);
+    expect([at.bash('bash steps.sh install', 'ps*) ;;').ok, at.run(cutover, 'ps*) ;;').ok]).toEqual([true, true]);
+  });
+});
+
+it.each([
+  ['0/1', false],
+  ['1/1 (max 1 per node)', true],
+  ['1/1 (0/1 completed)', false],
+  ['0/1 (1/1 completed)', true],
+])("only removes Compose's containers once the stack is up: %s", (replicas, isRemoved) => {
+  using at = server(database);
+  const { calls } = at.run('steps.sh finish', `${deployed} 'stack services'*) echo 'shop_db ${replicas}';;`);
+  expect(/^rm db$/m.test(calls)).toBe(isRemoved);
+});
+
+describe('a backup', () => {
+  it('stays the latest if the next one fails, which lets the services run again', () => {
+    using at = server(database);
+    at.run(cutover);
+    const before = at.list('backups');
+    const { ok, calls } = at.run('steps.sh back-up', `${deployed} *'tar -cf'*) return 1;;`);
+    expect([ok, at.list('backups'), calls]).toEqual([false, before, expect.stringMatching(/shop.data=true.*\n$/)]);
+  });
+
+  it("isn't restored if it's missing or damaged, and nothing stops", () => {
+    using at = server(database);
+    expect(at.run('steps.sh restore', deployed)).toMatchObject({ ok: false, calls: '' });
+    at.run(cutover);
+    at.write('backups/latest/shop_data.tar', 'damaged'.repeat(200));
+    expect(at.run('steps.sh restore', deployed)).toMatchObject({ ok: false, calls: '' });
+  });
+
+  it("keeps the services stopped if it's only half restored", () => {
+    using at = server(database);
+    at.run(cutover);
+    const { said, calls } = at.run('steps.sh restore', `${deployed} *'tar --numeric-owner'*) return 1;;`);
+    expect([said, calls.includes('data=true')]).toEqual([expect.stringContaining('restore again'), false]);
+    for (const step of ['back-up', 'back\n']) expect(at.run(`steps.sh ${step}`, deployed).ok).toBe(false);
+  });
+
+  it('leaves out what the app only reads', () => {
+    const project = 'services: { app: { image: "app:1", volumes: ["/srv/films:/films:ro", "/srv/db:/db"] } }';
+    expect(converted(project).file('steps.sh')).toContain('\nbacked_up=(/srv/db)\n');
+  });
 });
 
 it("keeps the release and the database's version when a newer result is unpacked over it", () => {
   using at = server(shop);
-  at.run('STACK_DIGEST_DB', 'echo postgres@sha256:16');
+  at.run(cutover);
   at.run('date +');
   at.unpack();
   expect([at.variable('STACK_DIGEST_DB'), at.variable('STACK_RELEASE')]).toEqual([
@@ -58,85 +251,23 @@ it("keeps the release and the database's version when a newer result is unpacked
   expect(at.variable('STACK_RELEASE')).toBe('1');
 });
 
-const moved = { choices: { data: 'move' } };
-const withData = `services:
-  app: { image: "app:1", volumes: ["./uploads:/uploads"] }
-  db: { image: postgres, volumes: ["data:/var/lib/postgresql"] }
-  cache: { image: "redis:7" }
-volumes: { data: }`;
-
-/** A Docker that logs its calls. The old server has its volumes and a container, and this one has no volume. */
-const logging = (more = ''): string =>
-  `echo "$*" >> calls; case "$*" in ${more} *' ps '*|ps*) echo app;; 'volume inspect'*) return 1;; esac`;
-
-it('takes data from the container of a service, and not from one that `compose run` left behind', () => {
-  using at = server(shop);
-  at.run('pg_dumpall', 'case "$*" in ps*oneoff=False*) echo own;; ps*) echo leftover; echo own;; *) echo "$2";; esac');
-  expect(at.read('backups/db.dump')).toBe('own\n');
-});
-
 it.each([
-  ['a job', 'migrate: { build: . }'],
-  ['a client', 'backup: { build: ., restart: always, depends_on: [db] }'],
-])("doesn't take %s that is built on a database's image for a database", (_, service) => {
-  const { file } = converted({
-    'compose.yaml': `services: { db: { image: "postgres:16" }, ${service} }`,
-    Dockerfile: 'FROM postgres:16\nCMD ["/run.sh"]',
-  });
-  expect(new Set(file('DEPLOY.md').match(/\w+\.dump/g))).toEqual(new Set(['db.dump']));
-});
-
-it.each([
-  ['nothing is in the way', '', true],
-  ['a volume is here already', "'volume inspect'*shop_data) ;;", false],
-  ['the app has moved already', "*' ps '*) ;;", false],
-])('only copies data where it overwrites none: %s', (_, answers, isCopied) => {
-  using at = server(withData, moved);
-  at.run('compose -p shop stop', logging(answers));
-  expect(['shop stop', 'tar -xpf', 'shop down'].map((part) => at.read('calls').includes(part))).toEqual(
-    Array(3).fill(isCopied),
-  );
-});
-
-it.each([
-  ['is empty', [], true],
-  ['has files', ['.photo'], false],
-])("doesn't mix the old server's files with a folder here that %s", (_, files, isCopied) => {
-  using at = server(withData, moved);
-  mkdirSync(join(at.path, 'uploads'));
-  for (const name of files) writeFileSync(join(at.path, 'uploads', name), '');
-  expect(at.run('compose -p shop stop', logging()).includes('/uploads: ')).toBe(!isCopied);
-  expect(at.read('calls').includes('shop stop')).toBe(isCopied);
-});
-
-it.each([
-  ["a plugin's volume", 'files:/files', 'driver: rexray/ebs', 'shop_files'],
-  ['a volume on a disk of its own', 'files:/files', 'driver_opts: { type: ext4, device: /dev/sdb1 }', 'shop_files'],
-  ["the project's folder", '.:/files', '', '"${STACK_PROJECT}"'],
-])("says that it doesn't copy %s", (_, mount, volume, name) => {
+  ["a plugin's volume", 'files:/files', 'driver: rexray/ebs'],
+  ['a volume on a disk of its own', 'files:/files', 'driver_opts: { type: ext4, device: /dev/sdb1 }'],
+  ["the project's folder", '.:/files', ''],
+])("says that it doesn't copy %s", (_, mount, volume) => {
   const project = `services: { app: { image: "app:1", volumes: ["${mount}"] } }\nvolumes: { files: { ${volume} } }`;
-  const guide = converted(project, { choices: { ...moved.choices, 'app.mount./files': 'node' } }).file('DEPLOY.md');
-  expect(guide).not.toContain('tar -xpf');
-  expect(/don't copy these.*\n\n```\n(.*)/.exec(guide)?.[1]).toBe(name);
-});
-
-it.each([
-  ['local', true],
-  ['rexray/ebs', false],
-  ['local nfs', false],
-])("only copies an external volume if it's a plain one: %s", (storage, isCopied) => {
-  using at = server(withData.replace('{ data: }', '{ data: { external: true } }'), moved);
-  const printed = at.run('compose -p shop stop', logging(`*Driver*) echo ${storage};;`));
-  expect(printed.includes('data has a driver')).toBe(!isCopied);
-  expect(at.read('calls').includes('shop stop')).toBe(isCopied);
+  const { file } = converted(project, { choices: { ...moved.choices, 'app.mount./files': 'node' } });
+  expect(file('steps.sh')).toContain('\ncopied=()\n');
+  expect(file('DEPLOY.md')).toContain("doesn't copy");
 });
 
 it('numbers only the steps that have something to do', () => {
   const guide = converted('services: { web: { image: "nginx:1.27" } }').file('DEPLOY.md');
   expect(guide.match(/(?<=^## ).*/gm)).toEqual([
     '1. Prepare the nodes',
-    '2. Move the data',
-    '3. Deploy',
+    '2. Inspect the running app',
+    '3. Cut over',
     '4. Check',
     '5. Release',
     '6. Roll back',
@@ -144,9 +275,27 @@ it('numbers only the steps that have something to do', () => {
   expect(guide).not.toMatch(/step \d/);
 });
 
+it("has no variable's value in DEPLOY.md", () => {
+  const { file } = converted(
+    {
+      'compose.yaml': `services: { app: { image: "app:1", volumes: ["\${FILES}:/files", "data:/data"], networks: [edge] } }
+volumes: { data: { name: "\${VOLUME}" } }
+networks: { edge: { name: "\${NETWORK}", external: true } }`,
+      '.env': 'FILES=/srv/hush-files\nVOLUME=hush-volume\nNETWORK=hush-network\n',
+    },
+    { choices: { 'external-networks': 'overlay' } },
+  );
+  expect(file('DEPLOY.md')).not.toContain('hush');
+  expect(file('.gitignore')).not.toContain('steps.sh');
+});
+
+it.each(['en', 'ko'] as const)('writes a script that Bash can read: %s', (language) => {
+  const input = converted(shop, { language }).file('steps.sh');
+  expect(spawnSync('bash', ['-n'], { input, encoding: 'utf8' })).toMatchObject({ status: 0, stderr: '' });
+});
+
 it.each([{}, moved])("goes back to Compose with the stack's data and versions: %j", (options) => {
-  const { file } = converted(withData, options);
-  expect(parse(file('kept.yml'))).toEqual({
+  expect(parse(converted(withData, options).file('kept.yml'))).toEqual({
     services: {
       app: { image: 'app:1${STACK_DIGEST_APP:-}', hostname: '${STACK_HOSTNAME_APP}' },
       cache: {
@@ -159,21 +308,40 @@ it.each([{}, moved])("goes back to Compose with the stack's data and versions: %
     volumes: { 'cache-data': { name: 'shop_cache-data' } },
   });
   using at = server(withData, options);
-  at.run('stack rm', 'echo "$STACK_NAME $*" >> calls');
-  expect(at.read('calls')).toMatch(/^shop compose .* -f kept.yml up -d$/m);
+  expect(at.run('steps.sh back\n', deployed).calls).toMatch(/^compose .* -f kept.yml up -d/m);
 });
 
-it('moves the data of a service that stays with Compose too', () => {
-  const { file } = converted(
+it("starts Compose only when the stack's containers have let go of the data", () => {
+  using at = server(database);
+  const { calls } = at.run('steps.sh back\n', `${deployed} ps*namespace*) [ -e seen ] || { touch seen; echo db; };;`);
+  expect(calls).toMatch(/^ps.*namespace.*\nps.*namespace[^]*^compose/m);
+});
+
+describe('a service that stays with Compose', () => {
+  const project = [
     `services:
   app: { image: "app:1" }
   db: { image: "mysql:8", privileged: true, volumes: ["dumps:/dumps", "/srv/import:/import", "/dev:/dev"] }
 volumes: { dumps: }`,
     { choices: { 'db.unsupported': 'outside', data: 'move' } },
-  );
-  expect(file('DEPLOY.md').match(/(?<=-i -v )[^:]+/g)).toEqual(['shop_dumps', '/srv', 'shop_db-var-lib-mysql']);
-  expect(file('DEPLOY.md')).toContain('-f kept.yml -f outside.yml up -d --no-deps db');
-  expect(file('kept.yml')).toContain('db-var-lib-mysql:/var/lib/mysql');
+  ] as const;
+
+  it('takes its data along', () => {
+    const { file } = converted(...project);
+    expect(file('steps.sh')).toContain('\ncopied=(shop_dumps /srv/import)\n');
+    expect(file('DEPLOY.md')).toContain('-f kept.yml -f outside.yml up -d --no-deps db');
+    expect(file('kept.yml')).toContain('db-var-lib-mysql:/var/lib/mysql');
+  });
+
+  it("leaves the stack's network before that is removed", () => {
+    using at = server(...project);
+    expect(at.run('steps.sh back\n', deployed).calls).toMatch(/^compose -p shop rm --stop --force db\n[^]*^stack rm/m);
+  });
+
+  it('stops during a backup', () => {
+    using at = server(...project);
+    expect(at.run('steps.sh back-up', deployed).calls).toMatch(/shop stop db\n[^]*tar -cf[^]*shop start db\n/);
+  });
 });
 
 it.each([
@@ -182,43 +350,4 @@ it.each([
   ['registry.example:5000', 'docker login registry.example:5000\n'],
 ])('logs in to the registry of %s', (registry, command) => {
   expect(converted(shop, { registry }).file('DEPLOY.md')).toContain(command);
-});
-
-it("starts Compose only when the stack's containers have let go of the data", () => {
-  using at = server(shop);
-  at.run('stack rm', '[ "$1" != ps ] || [ -e seen ] || { touch seen; echo db; }; echo "$1" >> calls');
-  expect(at.read('calls')).toMatch(/^ps$[^]*^ps$[^]*^compose$/m);
-});
-
-it("fails if a copy breaks off, and leaves the shell's options as they were", () => {
-  using at = server(withData, moved);
-  expect(at.run('compose -p shop stop', logging("*'tar -cf'*) return 1;;"), 'shopt -po pipefail')).toContain('set +o');
-  expect(at.read('calls')).not.toContain('shop down');
-});
-
-const withOutside = [
-  'services: { db: { image: "postgres:16" }, gpu: { image: "app:1", privileged: true } }',
-  { choices: { 'gpu.unsupported': 'outside' } },
-] as const;
-
-it("takes a service that stays with Compose off the stack's network before that is removed", () => {
-  using at = server(...withOutside);
-  at.run('stack rm', 'echo "$*" >> calls');
-  expect(at.read('calls')).toMatch(/^compose -p shop rm --stop --force gpu\nstack rm/);
-});
-
-it('stops a service that stays with Compose while a database is restored', () => {
-  using at = server(...withOutside);
-  at.run('pg_dumpall');
-  at.run('psql -q', 'echo "$*" >> calls');
-  expect(at.read('calls')).toMatch(/compose -p shop stop gpu\n[^]*psql[^]*compose -p shop start gpu\n/);
-});
-
-it.each([
-  ['/var/lib/postgresql', true],
-  ['/var/lib/postgresql/data', false],
-])('only moves a PostgreSQL without a version if the stack has its data in %s', (folder, isMoved) => {
-  using at = server('services: { db: { image: postgres } }');
-  const said = at.run('compose -p shop stop', logging(`inspect*) echo ${folder};;`));
-  expect([at.read('calls').includes('shop stop'), said.includes('convert again')]).toEqual([isMoved, !isMoved]);
 });

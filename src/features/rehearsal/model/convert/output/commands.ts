@@ -51,21 +51,6 @@ export const firstJobCommands = (plan: Plan): string[] =>
       : [],
   );
 
-/** A command of Compose for the services that stay with it, if there are any. */
-export const outsideCommands = ({ read, work }: Plan, command: string): string[] =>
-  work.outside.size > 0 ? [`docker compose -p ${read.project.name} ${command} ${[...work.outside].join(' ')}`] : [];
-
-/** Even with `--detach=false`, `docker stack rm` returns while the containers are still stopping. */
-export const removeCommands = (plan: Plan): string[] => [
-  // Their containers would keep the stack's networks.
-  ...outsideCommands(plan, 'rm --stop --force'),
-  `docker stack rm --detach=false ${plan.name}`,
-  ...['ps', 'network ls'].map(
-    (list) =>
-      `(while docker ${list} -q --filter label=com.docker.stack.namespace=${plan.name} | grep -q .; do sleep 1; done)`,
-  ),
-];
-
 /** `docker compose` for the original project, with the stack's volumes and versions. It needs the variables. */
 export function composeCommand(plan: Plan, ...more: readonly string[]): string {
   const { options, read, folder } = plan;

@@ -14,11 +14,9 @@ import {
   firstJobCommands,
   labelCommands,
   load,
-  networkCommands,
-  removeCommands,
 } from './commands.ts';
-import { dataCommands } from './data-commands.ts';
 import { headline } from './list.ts';
+import { backedUp, isUncopyable } from './steps/index.ts';
 
 export interface Route {
   /** Images are copied to the nodes, without a registry. */
@@ -41,9 +39,12 @@ export function guide(plan: Plan, changes: readonly Change[], { isCopied, isRemo
   const listOf = (template: Text, entries: readonly Change[]): string[] =>
     entries.length > 0 ? [text(template), entries.map(item).join('\n')] : [];
 
-  const isLocked = options.out === undefined && plan.hasPasswords;
   const lacksRegistry = work.builds.size > 0 && !isCopied && registry === undefined;
-  const data = dataCommands(plan, isRemote);
+  const run = (what: string): string => `bash steps.sh ${what}`;
+  const loaded = (commands: readonly string[]): string[] => (commands.length > 0 ? [load, ...commands] : []);
+  const hasData = backedUp(plan).length > 0;
+  const isHeld = [...work.versions.values()].some(({ key }) => key === 'image');
+  const leavesStores = isRemote && [...work.stores.values()].some((store) => isUncopyable(plan, store));
   const hasBuilds = work.builds.size > 0;
   const builds = hasBuilds ? buildCommands(plan, isCopied) : [];
   const host = registryOf(`${registry ?? ''}/`);
@@ -52,6 +53,10 @@ export function guide(plan: Plan, changes: readonly Change[], { isCopied, isRemo
       ? 'docker login "${STACK_REGISTRY%%/*}"'
       : `docker login${host ? ` ${shellWord(host)}` : ''}`;
   const deploy = plan.drafts.size > 0 ? [deployCommand(plan)] : [];
+  // Without the stack, the app may be back under Compose, and two of them would share the data.
+  const isDeployed = `docker stack ps -q ${name} >/dev/null`;
+  const again = (...before: string[]): string[] =>
+    deploy.length > 0 ? chain([isDeployed, ...before, load, ...deploy]) : [];
   const services = [...plan.drafts.keys()].map((each) => `${name}_${plan.serviceName(each)}`);
   const outside = [...work.outside].join(' ');
   const advice = changes
@@ -64,47 +69,40 @@ export function guide(plan: Plan, changes: readonly Change[], { isCopied, isRemo
       changes.filter(({ decision }) => decision && decision.chosen === undefined),
     ),
     text(isRemote ? words.whereRemote : words.where),
-    text(words.notInGit),
+    text(options.out === undefined ? words.twoDownloads : words.notInGit),
     ...(plan.folder.isRealPath ? [] : [text(words.inProject)]),
     ...section(
       words.prepare,
-      step(words.unlock, isLocked ? [load] : []),
       step(words.init, [
         `[ "$(docker info --format '{{.Swarm.LocalNodeState}}')" = active ] || docker swarm init`,
         'docker swarm join-token manager',
         'docker swarm join-token worker',
       ]),
       step(words.label, labelCommands(plan)),
-      step(
-        lacksRegistry ? words.loadWithRegistry : words.load,
-        // Unlocking has loaded them already, from a private file.
-        isLocked ? (lacksRegistry ? [load] : []) : ['chmod 600 variables.sh', load],
-      ),
+      step(lacksRegistry ? words.loadWithRegistry : words.load, ['chmod 600 variables.sh', load]),
     ),
     ...section(
       words.build,
       step(words.login, hasBuilds && !isCopied ? [login] : []),
-      step(words.ignore, [...work.ignores]),
-      step(isCopied ? words.copy : words.push, chain(builds)),
+      step(words.ignore, loaded([...work.ignores])),
+      step(isCopied ? words.copy : words.push, chain(loaded(builds))),
     ),
-    ...section(words.secrets, step(words.createSecrets, [...work.secrets.values()])),
+    ...section(words.secrets, step(words.createSecrets, loaded([...work.secrets.values()]))),
     ...section(
-      words.data,
-      step(words.oldServer, isRemote ? ["printf 'user@host: '; read -r OLD_SERVER"] : []),
-      step(words.checkVolumes, data.checks),
-      step(words.versions, data.versions),
-      step(words.dump, data.dumps),
-      data.notCopied.length > 0 ? [text(words.notCopied), markdownBlock(data.notCopied.join('\n')).trimEnd()] : [],
-      step(data.hasCopies ? words.cutoverWithCopies : words.cutover, data.cutover),
-      step(words.folders, data.folders),
+      words.inspect,
+      step(words.oldServer, isRemote ? ["printf 'user@host: '; read -r OLD_SERVER; export OLD_SERVER"] : []),
+      step(words.askContainers, [run('check')]),
+      isHeld ? [text(words.versions)] : [],
     ),
     ...section(
       words.deploy,
-      step(words.networks, networkCommands(plan)),
-      step(words.deployStack, deploy.length > 0 ? chain([load, ...deploy]) : []),
+      [text(words.noAutostart)],
+      work.networks.length > 0 ? [text(words.networks)] : [],
+      step(words.notCopied, leavesStores ? [run('cutover')] : []),
+      step(isRemote ? words.cutoverRemote : words.cutover, chain([run('cutover'), load, ...deploy])),
       step(
         words.outside,
-        outside ? chain([load, composeCommand(plan, '-f outside.yml up -d --no-deps', outside)]) : [],
+        outside ? chain([run('cutover'), load, composeCommand(plan, '-f outside.yml up -d --no-deps', outside)]) : [],
       ),
     ),
     ...section(
@@ -117,13 +115,16 @@ export function guide(plan: Plan, changes: readonly Change[], { isCopied, isRemo
         words.logs,
         services.map((each) => `docker service logs --tail 20 ${each}`),
       ),
+      step(words.finish, services.length > 0 ? [run('finish')] : []),
     ),
     ...section(
       words.release,
+      step(words.backUp, hasData ? [run('back-up')] : []),
       hasBuilds
         ? step(
             words.releaseImages,
             chain([
+              isDeployed,
               load,
               'previous=$STACK_RELEASE',
               'STACK_RELEASE=$(date +%Y%m%d-%H%M%S)',
@@ -134,7 +135,8 @@ export function guide(plan: Plan, changes: readonly Change[], { isCopied, isRemo
               'echo "$STACK_RELEASE" > release.txt',
             ]),
           )
-        : step(words.releaseFile, deploy.length > 0 ? chain([load, ...deploy]) : []),
+        : step(words.releaseFile, again()),
+      isHeld ? [text(words.upgrade), text(words.newerBuild)] : [],
       firstJobCommands(plan).length > 0 ? [text(words.failedJob)] : [],
       [{ introduction: text(words.beforeRelease), advice }],
       [text(words.graceful)],
@@ -142,13 +144,11 @@ export function guide(plan: Plan, changes: readonly Change[], { isCopied, isRemo
     ...section(
       words.rollBack,
       hasBuilds
-        ? step(words.previousRelease, chain(['cp previous-release.txt release.txt', load, ...deploy]))
-        : step(words.previousFile, deploy.length > 0 ? chain([load, ...deploy]) : []),
-      step(words.restore, data.restores),
-      step(
-        isRemote ? words.backOnNewServer : words.back,
-        chain([load, ...removeCommands(plan), composeCommand(plan, 'up -d')]),
-      ),
+        ? step(words.previousRelease, again('cp previous-release.txt release.txt'))
+        : step(words.previousFile, again()),
+      step(words.restore, hasData ? [run('restore')] : []),
+      step(isRemote ? words.backOnNewServer : words.back, [run('back')]),
+      isHeld ? [text(words.backWithUpgrade)] : [],
     ),
   ];
 }

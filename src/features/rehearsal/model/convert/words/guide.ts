@@ -8,12 +8,16 @@ export const guideWords = {
     "**Don't start yet.** Docker refuses `stack.yml` until you've decided the following and converted again.",
   ),
   where: text(
-    '모든 명령은 지금 Compose 앱이 돌고 있는 서버에서, 이 폴더로 이동한 뒤 Bash로 실행하세요. 앱은 “데이터 옮기기”에서 멈추고 “배포”에서 다시 떠요.',
-    'Run these commands in Bash, in this folder, on the server that runs the Compose app. The app is down from “Move the data” until “Deploy” is done.',
+    '모든 명령은 지금 Compose 앱이 돌고 있는 서버에서, 이 폴더로 이동한 뒤 Bash나 Zsh로 실행하세요. 앱은 “전환”에서 데이터를 복사하고 스택이 뜨는 동안 멈춰요.',
+    'Run these commands in Bash or Zsh, in this folder, on the server that runs the Compose app. The app is down during “Cut over”, while its data is copied and the stack starts.',
   ),
   whereRemote: text(
-    '앱의 데이터는 빼고 프로젝트만 새 서버의 같은 경로에 복사한 뒤, 모든 명령을 그 서버의 이 폴더에서 Bash로 실행하세요. 앱은 “데이터 옮기기”에서 멈추고 “배포”에서 다시 떠요.',
-    "Copy the project, without the app's data, to the same path on the new server, and run these commands there, in Bash and in this folder. The app is down from “Move the data” until “Deploy” is done.",
+    '앱의 데이터는 빼고 프로젝트만 새 서버의 같은 경로에 복사한 뒤, 모든 명령을 그 서버의 이 폴더에서 Bash나 Zsh로 실행하세요. 앱은 “전환”에서 데이터를 복사하고 스택이 뜨는 동안 멈춰요.',
+    "Copy the project, without the app's data, to the same path on the new server, and run these commands there, in Bash or Zsh and in this folder. The app is down during “Cut over”, while its data is copied and the stack starts.",
+  ),
+  twoDownloads: text(
+    '`swarm.zip`과 `swarm-private.zip`을 서버의 같은 폴더에 푸세요. 비밀번호가 있을 수 있는 파일은 두 번째에 들어 있고, Git에는 올라가지 않아요.',
+    'Unzip `swarm.zip` and `swarm-private.zip` into the same folder on the server. The second has the files that may hold passwords, which Git leaves out.',
   ),
   notInGit: text(
     '비밀번호가 든 파일은 Git에 올라가지 않으니, 이 폴더를 서버로 옮길 때는 `scp -r`처럼 직접 복사하세요.',
@@ -24,10 +28,6 @@ export const guideWords = {
     "Put this folder directly inside the project's folder, or else set `STACK_PROJECT` in `variables.sh`.",
   ),
   prepare: text('노드 준비', 'Prepare the nodes'),
-  unlock: text(
-    '암호화된 비밀번호를 푸세요. 키를 물으면 내려받을 때 페이지에 나온 키를 입력하세요. 새로 내려받을 때마다 한 번만 하면 돼요.',
-    'Unlock your passwords. This asks for the key that the page showed you, once for each download.',
-  ),
   init: text(
     '이 서버를 매니저로 만들고, 출력된 `docker swarm join` 명령을 다른 서버에서 실행하세요. 서버가 3대 이상이면 2대는 매니저로, 나머지는 워커로 참가시키세요. 그래야 한 대가 꺼져도 스웜이 유지돼요. 2377/tcp, 7946/tcp, 7946/udp, 4789/udp 포트는 노드끼리만 열어 두세요.',
     'Make this server a manager, and join the others with the commands that it prints. If you have three servers or more, join two as managers, so that the swarm survives the loss of any one. The rest are workers. Open ports 2377/tcp, 7946/tcp, 7946/udp and 4789/udp between the nodes only.',
@@ -60,54 +60,40 @@ export const guideWords = {
     '시크릿은 만든 뒤에 고칠 수 없어요. 바꾸려면 `_v2`로 새로 만들고 `stack.yml`의 이름을 고치세요.',
     "A secret can't be changed later. To replace one, create it as `_v2`, and change its name in `stack.yml`.",
   ),
-  data: text('데이터 옮기기', 'Move the data'),
-  oldServer: text('기존 서버의 SSH 주소를 입력하세요.', "Enter the old server's SSH address."),
-  checkVolumes: text(
-    '스택은 기존 볼륨을 그대로 써요. 여기 있는지 확인하세요. 없는 볼륨은 빈 채로 새로 만들어져요.',
-    "The stack uses the existing volumes. Check that they're here, because a missing one would be created empty.",
+  inspect: text('실행 중인 앱 점검', 'Inspect the running app'),
+  oldServer: text(
+    '기존 서버의 SSH 주소를 입력하세요. 셸을 새로 열면 다시 입력해야 해요.',
+    "Enter the old server's SSH address, and again in each new shell.",
+  ),
+  askContainers: text(
+    'Compose 파일만으로는 알 수 없는 것을 컨테이너에서 확인해요. 앱은 멈추지 않아요. 스택이 잃어버릴 볼륨이나 unhealthy 상태인 컨테이너가 있으면 해결 방법을 알려 줘요. **컨테이너가 마운트 밖에 쓴 파일의 목록은 꼭 읽어 보세요.** 필요한 파일이 있다면 그 서비스의 `volumes`에 `- /app/data`처럼 폴더만 적고 다시 변환하세요. 그러면 전환할 때 볼륨으로 복사해요. 그 사이에 `docker compose up`을 실행하면 파일이 사라지니 주의하세요.',
+    "This asks the containers what the Compose file can't tell, and stops nothing. If the stack would lose a volume, or a container is unhealthy, it says what to do. **Read its list of the files that containers have written outside their mounts.** If you need any, add their folder alone to that service's `volumes`, as in `- /app/data`, and convert again. The cutover then copies it into a volume. Don't run `docker compose up` in between, which would discard those files.",
   ),
   versions: text(
-    '버전이 없는 이미지를 지금 실행 중인 것으로 고정하세요. 나중에 올릴 때는 `stack.yml`의 `image` 값을 통째로 바꾸세요.',
-    "Pin each image without a version to the one that's running now. To upgrade it later, replace the whole value of its `image` in `stack.yml`.",
+    '전환할 때는 지금 실행 중인 이미지를 `versions.sh`에 기록해서, 스택이 똑같은 이미지를 쓰게 해요.',
+    'The cutover records the running images in `versions.sh`, so that the stack gets the very same ones.',
   ),
-  dump: text(
-    '데이터베이스가 떠 있는 동안 백업하세요. 복원하는 명령은 “롤백”에 있어요.',
-    "Back up the databases while they're still running. The commands to restore them are under “Roll back”.",
+  deploy: text('전환', 'Cut over'),
+  noAutostart: text(
+    'systemd 유닛이나 파이프라인처럼 이 앱에 `docker compose up`을 실행하는 것이 있다면 먼저 끄세요.',
+    'First turn off anything that runs `docker compose up` for this app, such as a systemd unit or a pipeline.',
   ),
-  cutover: text(
-    'Compose 앱을 내리세요. 볼륨은 남아요. Compose로 띄운 적이 없다면 건너뛰세요.',
-    'Take the Compose app down, which keeps its volumes. Skip this if it never ran under Compose.',
-  ),
-  cutoverWithCopies: text(
-    'Compose 앱을 멈추고, 데이터를 복사한 뒤 앱을 내리세요. Compose로 띄운 적이 없다면 건너뛰세요. 새 데이터를 덮어쓰지 않도록, 앱이 이미 내려갔거나 복사할 볼륨이나 파일이 여기 있으면 아무것도 하지 않아요. 복사에 실패해서 남은 볼륨이라면 `docker volume rm`으로 지우고 다시 실행하세요. 지금 쓰는 데이터가 든 볼륨이라면 마지막 줄만 실행하세요.',
-    'Stop the Compose app, copy its data, and take it down. Skip this if it never ran under Compose. To protect newer data, these commands do nothing if the app is already down, or if a volume or files that they would copy are already here. If a failed copy left that volume behind, remove it with `docker volume rm` and try again. If it has your current data, run only the last line.',
+  networks: text(
+    '외부 브리지 네트워크는 같은 이름의 오버레이로 바뀌고, 거기 붙은 다른 앱의 컨테이너는 재시작돼요. 다른 Compose 프로젝트가 만든 네트워크라면 그쪽에서도 `external`로 선언하세요. Compose로 돌아가면 브리지도 되돌아와요.',
+    "Each external bridge network becomes an attachable overlay of the same name, and the other apps' containers on it restart. If another Compose project created it, declare it as `external` there too. Going back to Compose brings the bridge back.",
   ),
   notCopied: text(
-    '**아래 볼륨과 폴더는 자동으로 복사하지 않아요.** 드라이버나 옵션이 있는 볼륨은 이 서버에도 그 저장소가 준비돼 있어야 하고, 프로젝트가 든 폴더는 이미 여기 있기 때문이에요. 앱을 멈춘 뒤, 배포하기 전에 이 서버에서 최신 데이터가 보이는지 확인하고 필요하면 직접 복사하세요.',
-    "**The commands don't copy these.** A volume with a driver or options needs that storage on this server too, and a folder that holds the project is here already. Once the app has stopped, and before you deploy, make sure that this server has the current data, and copy it yourself if it doesn't.",
+    '**드라이버나 옵션이 있는 볼륨과 프로젝트가 든 폴더는 복사하지 않아요.** 아래 명령으로 앱을 멈춘 뒤, 이 서버에서 그 최신 데이터가 보이는지 확인하고 필요하면 직접 복사하세요.',
+    "**The cutover doesn't copy a volume with a driver or options, or a folder that holds the project.** Stop the app with this command. Then make sure that this server has their current data, and copy it yourself if it doesn't.",
   ),
-  pathInUse: text(
-    '이 서버에 이미 파일이 있어서, 복사하면 이전 서버의 파일과 섞여요. 다른 곳으로 옮기고 다시 실행하세요.',
-    "This server already has files there, which a copy would mix with the old server's. Move them away, and try again.",
+  cutover: text(
+    'Compose 앱을 멈추고, 볼륨과 쓰기 가능한 마운트, 컨테이너 안의 파일을 `backups/`에 복사한 뒤 스택을 배포해요. NFS 같은 네트워크 볼륨은 복사하지 않아요. 복사에 실패하면 앱을 다시 띄워요. 기존 컨테이너는 지우지 않지만, 재부팅해도 뜨지 않아요.',
+    "Stop the Compose app, back it up, and deploy the stack. `backups/` gets the volumes, the writable mounts and the containers' own files, but no network volumes such as NFS. If a copy fails, the app starts again. Otherwise its containers stay stopped, even after a reboot.",
   ),
-  notPlainVolume: text(
-    '{name} 볼륨에는 드라이버나 옵션이 있는데, 복사하면 일반 볼륨이 돼요. Compose 파일에서 external 대신 그 driver와 driver_opts를 적고 다시 변환하세요.',
-    '{name} has a driver or options, but its copy would be a plain volume. Give it that driver and driver_opts in the Compose file instead of external, and convert again.',
+  cutoverRemote: text(
+    'Compose 앱을 멈추고 데이터를 이 서버로 복사한 뒤 스택을 배포해요. 볼륨과 쓰기 가능한 마운트, 컨테이너 안의 파일은 `backups/`에도 남겨요. 복사에 실패하면 앱을 다시 띄워요. 기존 컨테이너는 지우지 않지만, 재부팅해도 뜨지 않아요.',
+    "Stop the Compose app, copy its data to this server, and deploy the stack. `backups/` also gets the volumes, the writable mounts and the containers' own files. If a copy fails, the app starts again. Otherwise its containers stay stopped, even after a reboot.",
   ),
-  olderPostgres: text(
-    '{service}의 PostgreSQL은 17 이하라서 데이터가 다른 폴더에 있어요. 이미지에 지금의 버전을 적고 다시 변환하세요.',
-    '{service} runs PostgreSQL 17 or older, which keeps its data in another folder. Add that version to its image, and convert again.',
-  ),
-  folders: text(
-    'Compose와 달리 Swarm은 마운트할 폴더를 만들어 주지 않아요.',
-    "Unlike Compose, Swarm doesn't create a missing folder for a mount.",
-  ),
-  deploy: text('배포', 'Deploy'),
-  networks: text(
-    '외부 네트워크를 오버레이로 만드세요. 같은 이름의 브리지 네트워크가 있다면, 거기 붙은 컨테이너를 내리고 `docker network rm`으로 먼저 지우세요.',
-    'Create the external networks as overlays. If a bridge network has the same name, first stop its containers and remove it with `docker network rm`.',
-  ),
-  deployStack: text('스택을 배포하세요.', 'Deploy the stack.'),
   outside: text('Compose에 남기기로 한 서비스를 띄우세요.', 'Start the services that stay with Compose.'),
   check: text('확인', 'Check'),
   checkTasks: text(
@@ -117,6 +103,22 @@ export const guideWords = {
   logs: text(
     '뜨지 않는 서비스가 있으면 로그를 보세요. 바로 고칠 수 없다면 “롤백”의 마지막 명령으로 Compose로 돌아가세요.',
     "If a service doesn't come up, read its log. If you can't fix it right away, the end of “Roll back” takes you back to Compose.",
+  ),
+  finish: text(
+    '앱을 직접 써 보고 데이터가 다 있는지 확인한 다음, 첫 릴리스 전에 Compose의 컨테이너를 지우세요. 볼륨과 백업은 남아요.',
+    "Use the app, and see that its data is all there. Only then, and before your first release, remove Compose's containers. Their volumes and the backup stay.",
+  ),
+  backUp: text(
+    '데이터를 바꾸는 릴리스라면 먼저 백업하세요. 복사하는 동안 데이터가 있는 서비스는 멈춰요. 백업에는 비밀번호도 들어 있을 수 있으니, 다른 서버에 보관할 때도 남이 읽지 못하게 하세요.',
+    'If a release changes the data, take a backup first. The services with data stop while it is copied. Backups may hold passwords, so keep them private, also when you copy them to another server.',
+  ),
+  upgrade: text(
+    '`versions.sh`에 고정된 이미지를 올리려면 `stack.yml`에서 태그를 고치고 배포하세요. 태그가 변수라면 배포할 때마다 `variables.sh`를 불러오기 전에 그 변수를 지정하세요. 어느 쪽이든 고정은 풀려요.',
+    'To upgrade an image that `versions.sh` holds, edit its tag in `stack.yml` and deploy. If the tag is a variable, set it before you load `variables.sh`, for every deployment. Either ends the hold.',
+  ),
+  newerBuild: text(
+    '같은 태그의 새 빌드를 받으려면 `versions.sh`에서 그 서비스의 `STACK_DIGEST` 줄을 지우고 배포하세요. 고정이 풀린 뒤에는 `docker service update --with-registry-auth --image IMAGE:TAG {stack}_SERVICE`를 쓰세요.',
+    "To take a newer build of the same tag, delete the service's `STACK_DIGEST` line from `versions.sh` and deploy. Once the hold has ended, use `docker service update --with-registry-auth --image IMAGE:TAG {stack}_SERVICE`.",
   ),
   release: text('릴리스', 'Release'),
   releaseImages: text(
@@ -146,15 +148,19 @@ export const guideWords = {
     "To return to the previous release, revert your edit and deploy again. That doesn't undo changes to the data.",
   ),
   restore: text(
-    '**데이터가 손상됐을 때만** “데이터 옮기기”에서 만든 백업을 복원하세요. 데이터베이스가 실행 중이어야 해요. 그동안 앱은 멈추고, 백업한 뒤에 쓴 내용은 사라져요. 접속에 쓴 사용자가 이미 있다는 오류는 무시해도 돼요.',
-    '**Only if the data is damaged,** restore the backups from “Move the data”. The databases have to be running. The app is down meanwhile, and whatever was written since the backup is lost. Ignore any error about dropping or creating the current user.',
+    '**데이터가 손상됐을 때만** 마지막 백업을 복원하세요. 다른 백업을 쓰려면 그 폴더를 뒤에 적으세요. 그동안 데이터가 있는 서비스는 멈추고, 백업한 뒤에 쓴 내용은 `backups/replaced-…`에만 남아요.',
+    '**Only if the data is damaged,** restore the latest backup, or add the folder of another one. The services with data stop meanwhile. Whatever was written since that backup is then only in `backups/replaced-…`.',
   ),
   back: text(
-    '**스웜을 그만 쓰려면** 스택을 지우고 Compose로 다시 띄우세요. 데이터는 그대로예요.',
-    '**To give up on the swarm,** remove the stack and start Compose again. It finds the same data.',
+    '**스웜을 그만 쓰려면** 어느 단계에서든 아래 명령을 실행하세요. 스택을 지우고, 그동안 쓴 데이터 그대로 Compose로 다시 띄워요. 가능하면 기존 컨테이너를 쓰고, 아니면 프로젝트에서 새로 만들어요.',
+    '**To give up on the swarm,** run this at any stage. It removes the stack, and starts Compose with all that the stack has written. It uses the old containers if it can, and otherwise creates new ones from the project.',
   ),
   backOnNewServer: text(
     '**스웜을 그만 쓰려면** 스택을 지우고 이 서버에서 Compose로 띄우세요. 최신 데이터는 여기에 있으니 기존 서버에서 다시 띄우지 마세요.',
     "**To give up on the swarm,** remove the stack and start Compose on this server. Don't start it on the old one, because the current data is here.",
+  ),
+  backWithUpgrade: text(
+    '`stack.yml`에서 이미지를 바꿨다면, 돌아가기 전에 `kept.yml`에서도 바꾸세요.',
+    "If you've changed an image in `stack.yml`, change it in `kept.yml` too before you go back.",
   ),
 };
