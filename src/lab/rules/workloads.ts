@@ -52,14 +52,51 @@ export const isForUploads = (target: string): boolean => /[-_/](uploads?|media(f
 export const needsOneWriter = (source: string, target: string): boolean =>
   mayHoldData(source, target) && !isForUploads(target);
 
-const products =
-  'postgres(ql)?|postgis|pgvector|timescaledb(-ha)?|mysql|mariadb|percona|mongo(db)?|couchdb|elasticsearch|opensearch|rabbitmq|(cp-)?kafka|etcd|influxdb|cassandra|clickhouse|neo4j|mssql/server|minio';
+interface Database {
+  /** A pattern for its names in images and programs, whoever publishes them. */
+  readonly names: string;
+  /** The images that keep their data in `folder` unless told otherwise. */
+  readonly official?: RegExp;
+  readonly folder?: string;
+  /** Its data is often disposable. */
+  readonly isCache?: true;
+}
+
+const postgresHome = '/var/lib/postgresql';
+
+const databases: readonly Database[] = [
+  {
+    names: 'postgres(ql)?|postgis|pgvector|timescaledb(-ha)?',
+    official: /^(postgres|postgis\/postgis|pgvector\/pgvector|timescale\/timescaledb)$/,
+    folder: postgresHome,
+  },
+  {
+    names: 'mysql|mariadb|percona',
+    official: /^(mysql|mariadb|percona|mysql\/mysql-server)$/,
+    folder: '/var/lib/mysql',
+  },
+  { names: 'mongo(db)?', official: /^mongo$/, folder: '/data/db' },
+  { names: 'redis|valkey', official: /^(redis|valkey\/valkey)$/, folder: '/data', isCache: true },
+  { names: 'rabbitmq', official: /^rabbitmq$/, folder: '/var/lib/rabbitmq' },
+  { names: 'couchdb', official: /^couchdb$/, folder: '/opt/couchdb/data' },
+  { names: 'cassandra', official: /^cassandra$/, folder: '/var/lib/cassandra' },
+  { names: 'neo4j', official: /^neo4j$/, folder: '/data' },
+  { names: 'clickhouse', official: /(^|\/)clickhouse(-server)?$/, folder: '/var/lib/clickhouse' },
+  { names: 'elasticsearch', official: /(^|\/)elasticsearch$/, folder: '/usr/share/elasticsearch/data' },
+  { names: 'opensearch', official: /\/opensearch$/, folder: '/usr/share/opensearch/data' },
+  { names: 'mssql/server', official: /\/mssql\/server$/, folder: '/var/opt/mssql' },
+  { names: '(cp-)?kafka|etcd|influxdb|minio' },
+];
+
+const namesOf = (some: readonly Database[]): string => some.map(({ names }) => names).join('|');
+const products = namesOf(databases.filter(({ isCache }) => !isCache));
 
 const databaseImage = new RegExp(`(^|/)(${products})(-(server|galera|repmgr|(xtradb-)?cluster))?$`);
 const serverProgram = new RegExp(`^-|(^|/)((${products})(d|-server)?|influxd|server|docker-entrypoint\\.sh)$`);
+/** The folders that give a database away, whatever its image is called. */
 export const databaseFolder = /^\/(var\/lib\/(postgresql(\/data)?|mysql)|data\/db)\/?$/;
 export const databaseName = new RegExp(
-  String.raw`(^|[-_./ ])(db|database|galera|redis|valkey|${products})([-_:.\d ]|$)`,
+  String.raw`(^|[-_./ ])(db|database|galera|${namesOf(databases)})([-_:.\d ]|$)`,
   'i',
 );
 
@@ -74,4 +111,26 @@ interface Workload {
 export function isDatabaseServer({ image = '', entrypoint = [], command = [], deploy }: Workload): boolean {
   const [program = '-'] = [entrypoint, command].flat();
   return databaseImage.test(repositoryOf(image)) && serverProgram.test(program) && !deploy?.mode?.endsWith('job');
+}
+
+/** Where the images of databases keep their data, also those that aren't official. Other mounts may be for backups. */
+export const isUsualFolder = (path: string): boolean => /^\/(var\/lib|bitnami)\/|\/data(\/db)?$/.test(path);
+
+const officialDatabase = (image: string): Database | undefined =>
+  databases.find(({ official }) => official?.test(repositoryOf(image)));
+
+export const isOfficialDatabase = (image: string): boolean => officialDatabase(image) !== undefined;
+
+/** Where the server in a database's official image keeps its data. A PostgreSQL without a version counts as the latest. */
+export function dataFolderOf(
+  workload: Workload & { readonly environment?: Readonly<Record<string, string | null | undefined>> },
+): string | undefined {
+  const { image = '', command = [], environment } = workload;
+  const { names, folder, isCache } = officialDatabase(image) ?? {};
+  const [program = '-'] = [command].flat();
+  if (!(isCache ? new RegExp(`^(-|(${names!})-server)`).test(program) : isDatabaseServer(workload))) return undefined;
+  if (folder !== postgresHome) return folder;
+  // The image of version 18 moved its volume up one level.
+  const version = /(?:pg|:)(\d\d?)(?!\d)[^:/]*$/.exec(image.replace(/@.*/, '').replace(/:.*-(?=pg\d)/, ':'))?.[1];
+  return environment?.['PGDATA'] ?? (Number(version) < 18 ? `${folder}/data` : folder);
 }

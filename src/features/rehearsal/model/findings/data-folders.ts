@@ -1,4 +1,4 @@
-import { isWithin } from '../../../../lab/rules/workloads.ts';
+import { isUsualFolder, isWithin } from '../../../../lab/rules/workloads.ts';
 import type { ServiceState } from '../observations.ts';
 import type { ServiceContent } from '../stack-content.ts';
 import { seemsValuable } from './services.ts';
@@ -28,9 +28,6 @@ const dataMountsOf = (state: ServiceState | undefined) =>
     ({ Type, RW, Destination }) =>
       Type !== 'tmpfs' && RW && seemsValuable('', Destination) && Destination !== ofConfigServers,
   );
-
-/** Where the images of databases keep their data. Other folders may be mounted for backups or imports. */
-export const isUsualFolder = (path: string): boolean => /^\/(var\/lib|bitnami)\/|\/data(\/db)?$/.test(path);
 
 /** Where a database keeps its data: in the folders that its settings choose, or else in its mounts at the usual places. */
 export function dataFoldersOf(state: ServiceState | undefined): { folders: string[]; isChosen: boolean } {

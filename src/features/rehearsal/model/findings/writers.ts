@@ -1,9 +1,8 @@
-import { isDatabaseServer, isForUploads } from '../../../../lab/rules/workloads.ts';
+import { isDatabaseServer, isForUploads, isUsualFolder } from '../../../../lab/rules/workloads.ts';
 import { say } from '../../../../i18n/text.ts';
 import { contentOfSpecs } from '../spec-content.ts';
 import { localVolumes, type ServiceContent } from '../stack-content.ts';
 import { at, isRestarted, linesFor, perService, type Draft, type Rule } from './context.ts';
-import { isUsualFolder } from './data-folders.ts';
 import { stoppingFirst } from './failures.ts';
 import { guessAt } from './guessed-variables.ts';
 import { dataMounts, hasHostPort, isCache, isDatabase, isPerTask, isSingle } from './services.ts';

@@ -1,9 +1,8 @@
 import { absolute, type Service } from '../../../../../lab/rules/compose-project.ts';
 import { baseOf, volumesOf } from '../../../../../lab/rules/image-volumes.ts';
-import { mayHoldData } from '../../../../../lab/rules/workloads.ts';
+import { dataFolderOf, isOfficialDatabase, mayHoldData } from '../../../../../lab/rules/workloads.ts';
 import { textIn } from '../folder.ts';
 import type { Plan } from '../plan.ts';
-import { databaseOf, isDatabaseImage } from './databases.ts';
 
 /* Where an image keeps data. Compose carries such a folder over to a new container even without a volume, and Swarm doesn't. */
 
@@ -23,11 +22,11 @@ const disposable =
 export function dataFoldersOf(plan: Plan, given: Service): string[] {
   const { spec, volumes } = unbuilt(plan, given);
   const { image = '', scale, deploy } = spec;
-  const database = databaseOf(spec);
-  if (database) return [database.folder(spec)];
+  const database = dataFolderOf(spec);
+  if (database) return [database];
   // Replicas each have their own copy, so it can't be the only one.
   const isSingle = (scale ?? deploy?.replicas ?? 1) === 1 && !deploy?.mode?.match(/global|job/);
-  const runsItsServer = !isDatabaseImage(image) && !spec.entrypoint;
+  const runsItsServer = !isOfficialDatabase(image) && !spec.entrypoint;
   const declared = isSingle ? [...volumes, ...(runsItsServer ? volumesOf(image) : [])] : [];
   return [...new Set(declared.map((path) => path.replace(/\/$/, '')))].filter(
     (path) => mayHoldData('', path) && !disposable.test(path),
