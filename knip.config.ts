@@ -32,6 +32,7 @@ export default {
         'tests/integration/on-call/blind.ts',
         'tests/unit/emulator/programs/debian/record.ts',
         'tests/conformance/deploys/run.ts',
+        'tests/integration/rehearsal/deploy/run.ts',
         'tests/integration/classroom/swarm/{run,lesson}.ts',
         'tests/conformance/recorder/lab/main.ts', // started by tests/conformance/recorder/sandbox.ts
         'tests/conformance/course/{run,write-coverage}.ts',

@@ -73,6 +73,7 @@ export const tiers: Readonly<Record<Tier, readonly Stage[]>> = {
     { name: 'example', command: 'node src/bin/swarmbox.ts prove examples' },
     { name: 'real-client', command: `${differential} && node tests/conformance/differential/served.ts` },
     { name: 'real-client-29', command: `${differential} --client 29` },
+    { name: 'real-deployment', command: 'node tests/integration/rehearsal/deploy/run.ts', runsAlone: true },
     { name: 'incidents', command: 'node tests/integration/on-call/run.ts' },
     { name: 'blind-repairs', command: 'node tests/integration/on-call/blind.ts' },
     { name: 'planted-faults', command: 'node tests/conformance/faults.ts' },
