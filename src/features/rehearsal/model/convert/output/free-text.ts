@@ -1,5 +1,6 @@
-import { isPair, isScalar, LineCounter, parseDocument, Parser, visit, type CST } from 'yaml';
+import { isPair, isScalar, LineCounter, parseDocument, visit } from 'yaml';
 import { isHarmless, type Declared } from '../../../../../sharing/private/harmless.ts';
+import { commentsIn } from '../../parse.ts';
 import { shownBy } from '../templates.ts';
 
 /* Finds what a stack file says in the project's own words. Nobody but its owner can tell whether that's private. */
@@ -13,16 +14,12 @@ const structure = new RegExp(
     .join('|')})(\\.|$)`,
 );
 
+const sections = new Set(['services', 'networks', 'volumes', 'configs', 'secrets']);
+
 export interface FreeText {
   readonly line: number;
-  /** Such as `web.command`; undefined for a comment. */
+  /** Such as `web.command`; undefined for a comment or a mistake. */
   readonly key: string | undefined;
-}
-
-function commentOffsets(token: unknown): number[] {
-  if (typeof token !== 'object' || token === null) return [];
-  const { type, offset } = token as CST.SourceToken;
-  return type === 'comment' ? [offset] : Object.values(token).flatMap(commentOffsets);
 }
 
 /** The lines of a stack file that have comments, commands, labels or options which aren't plainly harmless. */
@@ -31,14 +28,19 @@ export function freeTextIn(stack: string, declared: Declared): FreeText[] {
   const document = parseDocument(stack, { version: '1.1', lineCounter });
   const found = new Map<number, string | undefined>();
   const add = (offset: number, key?: string): void => void found.set(lineCounter.linePos(offset).line, key);
-  for (const offset of commentOffsets([...new Parser().parse(stack)])) add(offset);
+  for (const { offset } of commentsIn(stack)) add(offset);
+  // In an edited file, a mistake may turn a value into a key, or hide it from the parser.
+  for (const { pos } of document.errors) add(pos[0]);
   visit(document, {
-    Scalar(position, { source, range }, ancestors) {
+    Scalar(position, { source = '', range }, ancestors) {
       const keys = ancestors.flatMap((each) => (isPair(each) && isScalar(each.key) ? String(each.key.value) : []));
-      const [, owner, ...path] = keys;
-      if (position === 'key' || path.length === 0 || structure.test(path.join('.'))) return;
-      if (!isHarmless(shownBy(source ?? ''), declared, path.at(-1)))
-        add(range![0], `${owner!}.${path[path[0] === 'deploy' ? 1 : 0]!}`);
+      const [section = '', owner, ...path] = keys;
+      if (position === 'key') return /[\s=:]/.test(source) ? add(range![0]) : undefined;
+      if (/^(version|open-decisions)$/.test(section)) return;
+      const isSetting = sections.has(section) && path.length > 0;
+      if (isSetting && structure.test(path.join('.'))) return;
+      if (!isHarmless(shownBy(source), declared, keys.at(-1)))
+        add(range![0], isSetting ? `${owner!}.${path[path[0] === 'deploy' ? 1 : 0] ?? 'deploy'}` : section);
     },
   });
   return [...found].map(([line, key]) => ({ line, key })).toSorted((a, b) => a.line - b.line);
