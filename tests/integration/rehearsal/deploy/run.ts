@@ -28,6 +28,7 @@ const blocks = {
   'old-server': 'OLD_SERVER',
   check: 'steps.sh check',
   cutover: 'steps.sh cutover &&',
+  outside: 'outside.yml',
   finish: 'steps.sh finish',
   'back-up': 'steps.sh back-up',
   release: 'date +',
@@ -43,7 +44,7 @@ function files(data: string): string {
   const project = data === 'move' ? shopWithVolume : shop;
   const result = convert(folderOf('shop', project), {
     registry: 'team',
-    choices: { 'external-networks': 'overlay', data },
+    choices: { 'external-networks': 'overlay', unsupported: 'outside', data },
   });
   if (!result.ok) fail(result.message.en);
   if (result.open.length > 0) fail(`Open decisions: ${result.open.map(({ id }) => id).join(', ')}`);

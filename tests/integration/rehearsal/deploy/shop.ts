@@ -43,4 +43,8 @@ volumes:
   version: 'one\n',
 };
 
-export const shopWithVolume = { ...shop, 'compose.override.yaml': 'services: { site: { volumes: [/loose] } }' };
+/** Swarm has no `group_add`, so `site` stays with Compose. */
+export const shopWithVolume = {
+  ...shop,
+  'compose.override.yaml': 'services: { site: { volumes: [/loose], group_add: [root] } }',
+};
