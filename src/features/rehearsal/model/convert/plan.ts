@@ -131,10 +131,6 @@ export class Plan {
     return pinOf(this.name);
   }
 
-  get hasPasswords(): boolean {
-    return this.variables.moved.size > 0 || this.files.some(({ isPrivate }) => isPrivate);
-  }
-
   /** A service's name in the stack. With the stack's name, it may have 63 characters. */
   serviceName(name: string): string {
     const room = 62 - this.name.length;
