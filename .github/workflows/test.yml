@@ -22,7 +22,8 @@ jobs:
     # .ci/install needs Debian and root.
     container:
       image: node:26-bookworm
-      options: --init --shm-size=2g
+      # The full tier runs a real swarm in namespaces of its own.
+      options: --init --shm-size=2g ${{ inputs.full && '--privileged' || '' }}
     defaults:
       run:
         shell: bash
@@ -45,6 +46,8 @@ jobs:
           echo /opt/docker-client-28/bin >> "$GITHUB_PATH"
       - if: ${{ !inputs.full }}
         run: .ci/run
+      - if: inputs.full
+        uses: mamba-org/setup-micromamba@v2
       - if: inputs.full
         run: |
           .ci/install full
