@@ -29,7 +29,7 @@ test('the whole lesson, done by typing', { tag: '@full' }, async ({ page }) => {
   await manager.screen.click();
 
   await expect(goalOf(page, 'replicated')).not.toHaveClass(/_met\b/);
-  await expect(dockOf(page).locator('small:visible')).toContainText('myweb');
+  await expect(dockOf(page).locator('.goal_status:visible')).toContainText('myweb');
   await manager.run('docker service create --name myweb --replicas 2 -p 80:80 nginx');
   expect(await manager.text()).toMatch(/verify: Service [0-9a-z]{25} converged/);
   expect(await manager.output('docker service ls')).toMatch(
