@@ -192,8 +192,8 @@ export class Plan {
   }
 
   /** A number, or its variables where a stack turns a text into a number. */
-  number(path: Path, value: number, isLast = false): string | number {
-    const text = this.text(path, String(value), { isLast });
+  number(path: Path, value: number, occurrence = 0): string | number {
+    const text = this.text(path, String(value), { occurrence });
     return text === String(value) ? value : text;
   }
 

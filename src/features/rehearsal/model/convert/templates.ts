@@ -16,12 +16,12 @@ export const shownBy = (text: string): string =>
     whole === '$$' ? '$' : (fallback ?? ''),
   );
 
-/** The parts of a written text that may stand for one value of its long form: of `KEY=value`, `80:80` or a command. */
-export const partsOf = (text: string): string[] => [
-  text,
-  text.slice(text.indexOf('=') + 1),
-  ...(text.replace(/\/(tcp|udp)$/, '').match(/(?:\$\{[^}]*\}|[^:])+/g) ?? []),
-  ...(text.match(/(?:\$\{[^}]*\}|"[^"]*"|'[^']*'|\S)+/g) ?? []).map((word) =>
+/** The ways to split a written text into the values of its long form: whole, as `KEY=value`, `80:80` or a command. */
+export const splitsOf = (text: string): string[][] => [
+  [text],
+  [text.slice(text.indexOf('=') + 1)],
+  text.replace(/\/(tcp|udp)$/, '').match(/(?:\$\{[^}]*\}|[^:])+/g) ?? [],
+  (text.match(/(?:\$\{[^}]*\}|"[^"]*"|'[^']*'|\S)+/g) ?? []).map((word) =>
     word.replace(/"([^"]*)"|'([^']*)'/g, '$1$2'),
   ),
 ];

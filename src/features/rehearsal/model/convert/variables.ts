@@ -5,7 +5,7 @@ import {
   type ResolvedProject,
 } from '../../../../lab/rules/compose-project.ts';
 import { isHarmless, type Declared } from '../../../../sharing/private/harmless.ts';
-import { escaped, namesIn, partsOf, shellTemplate, shownBy, withNames } from './templates.ts';
+import { escaped, namesIn, shellTemplate, shownBy, splitsOf, withNames } from './templates.ts';
 
 /* Writes values so that a stack's interpolation gives them back, and collects the variables that this takes. */
 
@@ -27,8 +27,8 @@ export interface Setting {
   readonly origin: Origin | undefined;
   /** Only a harmless value may be written out, as for a variable or a build argument. */
   readonly isSorted?: boolean;
-  /** Of two parts with the same value, it's the later one. */
-  readonly isLast?: boolean;
+  /** Which of its text's parts with the same value it is, as in `${PORT:-80}:80`. -1 is the last. */
+  readonly occurrence?: number;
 }
 
 export interface Spelling {
@@ -108,12 +108,10 @@ export class StackVariables {
 
   spell(setting: Setting): Spelling {
     const { service, name, value, origin, isSorted = false } = setting;
-    const written = origin?.text ?? '';
-    const parts = namesIn(written).length > 0 ? partsOf(written).filter((part) => namesIn(part).length > 0) : [];
-    const same = origin ? parts.filter((part) => underCompose(part, origin) === value) : [];
-    const template = setting.isLast ? same.at(-1) : same[0];
-    if (origin && template !== undefined) return this.#spellTemplate(setting, template, origin);
-    const isResolved = origin !== undefined && parts.length > 0 && comesFromVariable(value, origin);
+    const hasVariables = origin?.text !== undefined && namesIn(origin.text).length > 0;
+    const part = hasVariables ? partFor(setting, origin) : undefined;
+    if (origin && part !== undefined && namesIn(part).length > 0) return this.#spellTemplate(setting, part, origin);
+    const isResolved = hasVariables && part === undefined && comesFromVariable(value, origin);
     const isPrivate = (isSorted || isResolved) && !isHarmless(value, this.#declared, name);
     const text = isPrivate ? `\${${this.define(service, name, value)}}` : escaped(value);
     return { text, ...(isResolved ? { change: 'resolved-variable' } : isPrivate && { change: 'private-value' }) };
@@ -130,8 +128,11 @@ export class StackVariables {
       this.kept.set(only, value);
       return { text: `\${${only}}`, change: 'private-value' };
     }
-    const moved = this.define(service, name, value, shellTemplate(text));
-    return { text: `\${${moved}}`, change: isUnderstood ? 'private-value' : 'resolved-variable' };
+    const word = shellTemplate(text);
+    return {
+      text: `\${${this.define(service, name, value, word)}}`,
+      change: word ? 'private-value' : 'resolved-variable',
+    };
   }
 
   /** Whether a variable always has the same default, which can then become its value. */
@@ -140,10 +141,18 @@ export class StackVariables {
   }
 }
 
+/** The part of a written text that stands for a setting's value. Compose drops the slash at the end of a path. */
+function partFor({ value, occurrence = 0 }: Setting, origin: Origin): string | undefined {
+  const isSame = (part: string): boolean => underCompose(part, origin) === value || part === `${escaped(value)}/`;
+  const [same] = splitsOf(origin.text!)
+    .map((parts) => parts.filter(isSame))
+    .filter((parts) => parts.length > 0);
+  return same?.at(occurrence) ?? same?.[0];
+}
+
 /** Whether a value that no part of its text stands for has some of a variable in it, as a word of `${OPTIONS}` does. */
 function comesFromVariable(value: string, origin: Origin): boolean {
   const text = origin.text!.replaceAll('$$', '');
-  if (partsOf(origin.text!).some((part) => [part, part.replace(/\/$/, '')].includes(escaped(value)))) return false;
   return (text.match(/\$\{[^}]*\}+|\$\w+/g) ?? []).some((reference) => {
     const filled = underCompose(reference, origin) ?? origin.variables.get(namesIn(reference)[0] ?? '');
     return filled ? value.includes(filled) || filled.includes(value) : false;

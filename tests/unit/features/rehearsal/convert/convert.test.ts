@@ -292,6 +292,36 @@ it("takes a restart condition in Compose's words", () => {
   expect(stack.services['a']?.deploy['restart_policy']).toEqual({ condition: 'any' });
 });
 
+it("keeps a variable in its own place, although another part has today's value too", () => {
+  const { stack } = converted(`services:
+  a: { image: a, command: "serve 80 \${PORT:-80}", ports: ["\${PORT:-80}:80"], volumes: ["\${DATA:-/srv}:/srv"] }`);
+  expect(stack.services['a']).toMatchObject({
+    command: ['serve', '80', '${PORT:-80}'],
+    ports: [{ target: 80, published: '${PORT:-80}' }],
+    volumes: [{ source: '${DATA:-/srv}', target: '/srv' }],
+  });
+});
+
+it.each([
+  ['', '5m'],
+  ['start_period: 30s', '5m'],
+  ['start_period: 500ms', '5m'],
+  ['start_period: 20m', '20m'],
+])('gives a slow start time before Swarm acts on its health check: %j', (given, period) => {
+  const { stack } = converted(`services: { a: { image: a, healthcheck: { test: up, ${given} } } }`);
+  expect(stack.services['a']?.['healthcheck']).toMatchObject({ start_period: period });
+});
+
+it("lets a service with Docker's socket start containers on the stack's network", () => {
+  const { file } = converted('services: { a: { image: a, volumes: ["/var/run/docker.sock:/var/run/docker.sock"] } }');
+  expect(file('stack.yml')).toContain('attachable: true');
+});
+
+it('names the options that a tmpfs would lose', () => {
+  const { changes } = converted('services: { a: { image: a, tmpfs: ["/run:size=1m,exec,uid=101"] } }');
+  expect(changes[0]?.what.en).toContain('tmpfs (exec,uid=101)');
+});
+
 it('starts the list with open decisions, and ends it with the routine', () => {
   const { changes } = converted(shop);
   const urgency = changes.map((change) => (isOpen(change) ? 'o' : change.needsAttention ? 'a' : 'r'));

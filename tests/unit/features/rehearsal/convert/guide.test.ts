@@ -81,6 +81,7 @@ const moved = { choices: { data: 'move' } };
 const cutover = 'steps.sh cutover &&';
 const deployed = "'service ls'*) echo service;;";
 const olderPostgres = `*'println .Name .Destination'*) echo ${anonymous} /var/lib/postgresql/data;;`;
+const published = "*PortBindings*) echo ' 80/tcp';;";
 const hasFiles = "*'-type f'*) echo store/PG_VERSION;;";
 
 describe('before anything stops', () => {
@@ -99,6 +100,11 @@ describe('before anything stops', () => {
 
   it.each([
     ["an anonymous volume that the stack doesn't keep", olderPostgres + hasFiles, '"- /var/lib/postgresql/data"'],
+    [
+      'a published port that only listens on one address',
+      `${published} *netstat*) echo tcp 0 0 172.18.0.2:80;;`,
+      'port (80)',
+    ],
     ['an unhealthy container', 'ps*health=*) echo db;;', 'db is unhealthy'],
     ["a service that isn't in the stack", "'container inspect'*compose.service*) echo debug;;", 'no service debug'],
     ['an app without containers', 'ps*) ;;', 'steps.sh install'],
@@ -125,6 +131,11 @@ describe('before anything stops', () => {
     });
     const { ok, said } = at.run('steps.sh check', `'${kind} inspect'*) return 1;;`);
     expect([ok, said]).toEqual([false, expect.stringContaining(`the ${kind} ${name},`)]);
+  });
+
+  it.each(['0.0.0.0:80', ':::80', '172.18.0.2:8080'])('accepts a container that listens on %s', (address) => {
+    using at = server(database);
+    expect(at.run('steps.sh check', `${published} *netstat*) echo tcp 0 0 ${address};;`).ok).toBe(true);
   });
 
   it("accepts an anonymous volume that is empty, or that the owner doesn't need", () => {
@@ -350,4 +361,13 @@ it.each([
   ['registry.example:5000', 'docker login registry.example:5000\n'],
 ])('logs in to the registry of %s', (registry, command) => {
   expect(converted(shop, { registry }).file('DEPLOY.md')).toContain(command);
+});
+
+it.each([
+  ['on-failure', true],
+  ['any', false],
+])('finishes after a service has ended only if it was meant to: %s', (condition, ok) => {
+  using at = server(database);
+  const ended = `'stack services'*) echo shop_db 0/1;; 'service ps'*) echo Complete;; 'service inspect'*) echo ${condition};;`;
+  expect(at.run('steps.sh finish', `${deployed} ${ended}`).ok).toBe(ok);
 });

@@ -37,7 +37,7 @@ function keep(plan: Plan, draft: Draft, mount: Mount, at: Path): void {
   append(draft.out, 'volumes', {
     type: 'bind',
     source: plan.hostText([...at, 'source'], source),
-    target: plan.text([...at, 'target'], target, { isLast: true }),
+    target: plan.text([...at, 'target'], target, { occurrence: -1 }),
     ...(isReadOnly && { read_only: true }),
     ...(bind?.propagation && { bind: { propagation: bind.propagation } }),
   });

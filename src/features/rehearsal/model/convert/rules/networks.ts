@@ -2,6 +2,7 @@ import type { Service } from '../../../../../lab/rules/compose-project.ts';
 import { namesOf } from '../declared.ts';
 import { mapAt, swarmName, type Draft, type Fields, type Plan } from '../plan.ts';
 import { escaped } from '../templates.ts';
+import { isDockerSocket } from './binds.ts';
 import { fates, keysWith } from './fates.ts';
 import { copied } from './settings.ts';
 
@@ -49,7 +50,9 @@ function declare(plan: Plan, key: string): void {
   }
   out['driver'] = 'overlay';
   if (!network && key === 'isolated') out['internal'] = true;
-  if ([...plan.work.outside].some((each) => Object.hasOwn(services[each]?.networks ?? {}, key)))
+  // Whoever has Docker's socket may start containers on it.
+  const hasSocket = Object.values(services).some(({ volumes }) => volumes?.some(isDockerSocket));
+  if (hasSocket || [...plan.work.outside].some((each) => Object.hasOwn(services[each]?.networks ?? {}, key)))
     out['attachable'] = true;
   if (!network) return;
   plan.gather('overlay', ['networks'], key);

@@ -98,7 +98,7 @@ export function convertPorts(plan: Plan, draft: Draft): void {
     }
     for (let i = 0; i < length; i++) {
       const long = {
-        target: plan.number([...at, 'target'], target + i, true),
+        target: plan.number([...at, 'target'], target + i, -1),
         ...(published && { published: plan.number([...at, 'published'], published + i) }),
         ...(suffix && { protocol }),
         ...(isOnHost && { mode: 'host' }),

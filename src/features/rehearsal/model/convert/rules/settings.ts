@@ -21,7 +21,9 @@ export function copied(plan: Plan, path: Path, value: unknown): unknown {
 }
 
 export const words = (plan: Plan, path: Path, list: readonly string[]): string[] =>
-  list.map((word, i) => plan.text([...path, i], word));
+  list.map((word, i) =>
+    plan.text([...path, i], word, { occurrence: list.slice(0, i).filter((each) => each === word).length }),
+  );
 
 function command(plan: Plan, { spec, path, out }: Draft): void {
   const { entrypoint, command: args = [] } = spec;
@@ -61,6 +63,9 @@ function environment(plan: Plan, { name: service, spec, path, out }: Draft): voi
   for (const file of envFiles) plan.gather('env-file', [...path, 'env_file'], plan.shown(file));
 }
 
+/** Compose never stops a container that is slow to start, so its `start_period` wasn't chosen with that in mind. */
+const isLongStart = (duration = ''): boolean => /h|^([5-9]|\d\d)m(?!s)/.test(duration);
+
 function healthCheck(plan: Plan, { spec: { healthcheck }, path, out }: Draft): void {
   if (!healthcheck) return;
   const at = [...path, 'healthcheck'];
@@ -70,6 +75,7 @@ function healthCheck(plan: Plan, { spec: { healthcheck }, path, out }: Draft): v
     out['healthcheck'] = {
       ...(test && { test: words(plan, [...at, 'test'], test) }),
       ...(copied(plan, at, timing) as Fields),
+      ...(!isLongStart(timing.start_period) && { start_period: '5m' }),
     };
     plan.note('health-check', at);
   }

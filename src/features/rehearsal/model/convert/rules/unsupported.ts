@@ -17,6 +17,12 @@ function isRestraint(spec: Service, key: string): boolean {
 
 const usualTmpfsOption = /^(rw|noexec|nosuid|nodev|noatime|mode=0?1777|size=\d+[kmg]?)$/i;
 
+/** A stack's tmpfs only takes a size. */
+const tmpfsOptions = ({ tmpfs = [] }: Service): string[] =>
+  [...new Set(tmpfs.flatMap((each) => each.split(':')[1]?.split(',') ?? []))].filter(
+    (option) => !usualTmpfsOption.test(option),
+  );
+
 function unsupportedIn(project: ComposeProject, spec: Service): string[] {
   const { limits, reservations } = spec.deploy?.resources ?? {};
   const found = {
@@ -25,12 +31,7 @@ function unsupportedIn(project: ComposeProject, spec: Service): string[] {
     // A service can replace the image's entrypoint, but can't remove it.
     entrypoint: spec.entrypoint?.join('') === '' && !spec.command?.length,
     volumes_from: spec.volumes_from?.some((from) => from.startsWith('container:')),
-    tmpfs: spec.tmpfs?.some((each) =>
-      each
-        .split(':')[1]
-        ?.split(',')
-        .some((option) => !usualTmpfsOption.test(option)),
-    ),
+    tmpfs: tmpfsOptions(spec).length > 0,
     'deploy.resources.limits.devices': limits?.devices ?? limits?.generic_resources,
     'deploy.resources.reservations.devices': reservations?.devices,
   };
@@ -98,7 +99,9 @@ export function decideUnsupported(plan: Plan): void {
       ...(spec.provider
         ? { choices: ['outside'] as const }
         : { group: 'unsupported', choices: ['without', 'outside'] as const }),
-      values: { names: keys.join(', ') },
+      values: {
+        names: keys.map((key) => (key === 'tmpfs' ? `tmpfs (${tmpfsOptions(spec).join(',')})` : key)).join(', '),
+      },
     };
     const path = ['services', name, ...keys[0]!.split('.')];
     const explains = (choice: string): Subject[] =>

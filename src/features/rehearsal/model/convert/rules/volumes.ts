@@ -101,7 +101,7 @@ function convertVolume(plan: Plan, draft: Draft, { mount, at, owner = draft.name
   const { name } = declared;
   const isShared = isOnNetwork(declared);
   declare(plan, key, declared);
-  const written = plan.text([...at, 'target'], target, { isLast: true });
+  const written = plan.text([...at, 'target'], target, { occurrence: -1 });
   append(
     draft.out,
     'volumes',

@@ -13,5 +13,5 @@ export const needAttention: ReadonlySet<ChangeKind> = new Set([
   ...(['other-files', 'merged', 'free-text', 'unset-variable', 'shell-variable', 'resolved-variable'] as const),
   ...(['renamed-variable', 'resolved-path', 'unenforced', 'partner', 'missing-secret', 'selinux'] as const),
   ...(['own-layer', 'all-pinned', 'mounted-code', 'docker-socket', 'traefik-port', 'random-port'] as const),
-  ...(['published-port', 'health-check'] as const),
+  ...(['published-port', 'job'] as const),
 ] as const);

@@ -4,8 +4,8 @@ export const lifecycleWords = {
   'health-check': {
     what: text('이제 Swarm이 헬스 체크 결과에 따라 동작해요.', 'Swarm now acts on its health check.'),
     why: text(
-      '통과하기 전에는 이름이 조회되지 않고, 계속 실패하면 태스크가 교체돼요. 시작이 느리면 start_period를 늘리세요.',
-      "Its name doesn't resolve until the check passes, and a task that keeps failing it is replaced. If it starts slowly, raise start_period.",
+      '통과하기 전에는 이름이 조회되지 않고, 계속 실패하면 태스크가 교체돼요. 시작이 느려도 괜찮도록 start_period를 5분 이상으로 잡았어요. 통과하면 바로 요청을 받아요.',
+      "Its name doesn't resolve until the check passes, and a task that keeps failing it is replaced. So its start_period is at least five minutes, which ends as soon as the check passes.",
     ),
     lesson: 'health-checks#falls-ill',
   },

@@ -137,8 +137,8 @@ export const networkWords = {
       "Traefik's routes also depend on something outside these Compose files.",
     ),
     why: text(
-      '설정 파일이나 변수, 다른 앱의 컨테이너가 Docker 프로바이더에 기대고 있을 수 있어요.',
-      "A settings file, a variable or another app's containers may rely on its Docker provider.",
+      '설정 파일이나 변수, 같은 네트워크를 쓰는 다른 앱이 Docker 프로바이더에 기대고 있을 수 있어요.',
+      'A settings file, a variable, or another app on a network that it shares may rely on its Docker provider.',
     ),
     lesson: 'front-door#proxy',
   },

@@ -113,8 +113,8 @@ export const projectWords = {
   'private-value': {
     what: text('값을 variables.sh로 옮겼어요: {names}', 'These values moved to variables.sh: {names}.'),
     why: text(
-      '누가 봐도 공개해도 되는 값만 stack.yml에 남겨요. 컨테이너가 받는 값은 같아요.',
-      'Only values that are plainly harmless stay in stack.yml. The container gets the same ones.',
+      '누가 봐도 공개해도 되고 스택이 채울 수 있는 값만 stack.yml에 남겨요. 컨테이너가 받는 값은 같아요.',
+      'Only values that are plainly harmless, and that a stack can fill in, stay in stack.yml. The container gets the same ones.',
     ),
     lesson: 'secrets#make',
   },
@@ -131,12 +131,12 @@ export const projectWords = {
   },
   'resolved-variable': {
     what: text(
-      '이 값은 variables.sh에서 정하거나, 지금의 값으로 적었어요: {names}',
-      'These are now set in variables.sh, or written out with their current values: {names}.',
+      '변수를 바꿔도 이 값은 더 이상 바뀌지 않아요: {names}',
+      'These no longer follow their variables: {names}.',
     ),
     why: text(
-      '스택은 중첩된 기본값과 :+를 모르고, 변수 하나를 여러 값으로 나누지도 못해요.',
-      "A stack lacks nested defaults and :+, and can't split one variable into several values.",
+      '스택은 변수 하나를 여러 값으로 나누지 못하고, 복잡한 기본값도 읽지 못해요. 지금의 값을 적어 뒀으니, 바꾸려면 stack.yml이나 variables.sh에서 직접 고치세요.',
+      "A stack can't split a variable into several values, or read every kind of default. They have today's values, which you can edit in stack.yml or variables.sh.",
     ),
     lesson: 'stacks#compose-keys',
   },

@@ -21,8 +21,20 @@ digest() {
   if [ -n "$value" ]; then echo "export $1=@$value"; else say ${said('noDigest')}; fi
 }
 
+# The published ports on which a container only listens at its own address. A task's requests arrive at another one.
+narrow_ports() {
+  local published
+  published=$(of "$1" '{{if .State.Running}}{{range $port, $_ := .HostConfig.PortBindings}} {{$port}}{{end}}{{end}}')
+  [ -n "$published" ] || return 0
+  old run --rm --log-driver none --network "container:$1" alpine netstat -ltn | awk -v published="$published " '
+    { port = $4; sub(/.*:/, "", port) }
+    !index(published, " " port "/tcp ") || $4 ~ /^(127\\.|::1:|::ffff:127\\.)/ { next }
+    { if ($4 ~ /^(0\\.0\\.0\\.0|::):/) open[port]; else narrow[port] }
+    END { for (port in narrow) if (!(port in open)) print port }' | xargs
+}
+
 check_container() {
-  local id=$1 name service files count volumes volume path
+  local id=$1 name service ports files count volumes volume path
   name=$(of "$id" '{{slice .Name 1}}') service=$(of "$id" "$label")
   if ! among "$service" "\${services[@]}" "\${outside[@]}"; then
     [ -z "$(containers --filter "id=$id")" ] || problem ${said('notInStack')}
@@ -30,6 +42,10 @@ check_container() {
   fi
   if among "$service" "\${services[@]}" && [ -n "$(containers --filter "id=$id" --filter health=unhealthy)" ]; then
     problem ${said('unhealthy')}
+  fi
+  if among "$service" "\${services[@]}"; then
+    ports=$(narrow_ports "$id")
+    [ -z "$ports" ] || problem ${said('narrowPorts')}
   fi
   files=$(own_files "$id")
   for volume in "\${unnamed[@]}"; do

@@ -84,7 +84,12 @@ finish() {
   local waiting service ids
   has_stack || fail ${said('noStack')}
   waiting=$(docker stack services --format '{{.Name}} {{.Replicas}}' "$stack" |
-    awk '{ split(/completed/ ? substr($3, 2) : $2, n, "/") } n[1] != n[2] { print $1 }' | xargs)
+    awk '{ split(/completed/ ? substr($3, 2) : $2, n, "/") } n[1] != n[2] { print $1 }' |
+    while read -r service; do
+      # One that only restarts after a failure may have done its work.
+      [[ $(docker service ps --format '{{.CurrentState}}' "$service") == Complete* ]] &&
+        [ "$(docker service inspect --format '{{.Spec.TaskTemplate.RestartPolicy.Condition}}' "$service")" != any ] || echo "$service"
+    done | xargs)
   [ -z "$waiting" ] || fail ${said('notUp')}
   for service in "\${services[@]}"; do
     ids=$(containers_of "$service" -a)
