@@ -11,6 +11,7 @@ import { withoutLoaded } from '../../features/rehearsal/model/convert/output/var
 import { listWords as words } from '../../features/rehearsal/model/convert/words/list.ts';
 import { languages, say, type Text } from '../../i18n/text.ts';
 import { shellWord } from '../../shell/shell-word.ts';
+import { nearest } from '../../text/nearest.ts';
 import { terminalText } from '../../text/escape.ts';
 
 const usage = `usage: swarmbox convert [OPTIONS] FOLDER --out FOLDER
@@ -45,7 +46,9 @@ const { values, positionals } = readOptions(usage, {
 });
 const [project] = positionals;
 const { out } = values;
-if (project === undefined || positionals.length > 1 || !out) fail(usage);
+if (project === undefined || positionals.length > 1)
+  fail(`Name one folder: the one that has your Compose file.\n${usage}`);
+if (!out) fail(`Add --out with a new folder for the result.\n${usage}`);
 
 const stop = (message: string): never => fail(message.split('\n').map(terminalText).join('\n'));
 const language = choiceOf('language', values.language, languages);
@@ -81,8 +84,15 @@ try {
   const result = converted.ok ? converted : stop(converted.message[language]);
   const { changes, open, name } = result;
   const known = [...new Set(changes.flatMap(({ decision }) => (decision ? [decision.groupId, decision.ownId] : [])))];
-  for (const [id] of choices)
-    if (!known.includes(id)) stop(`There's no decision "${id}". This project has: ${known.join(', ') || 'none'}`);
+  for (const [id] of choices.filter(([each]) => !known.includes(each))) {
+    const meant = nearest(id, known);
+    const advice = /=.*,/.test(id)
+      ? 'Pass one --choose for each decision.'
+      : meant
+        ? `Did you mean "${meant}"?`
+        : `This project has: ${known.join(', ') || 'none'}`;
+    stop(`There's no decision "${id}". ${advice}`);
+  }
   progress.show('Running the project and the stack to compare them');
   const comparison = await compare(folder, options, result);
   progress.clear();

@@ -22,8 +22,12 @@ export function fileAtRisk(folder: string): string | undefined {
   if (!statSync(folder).isDirectory()) return folder;
   const list = join(folder, checksums);
   const lines = existsSync(list) ? readFileSync(list, 'utf8').split('\n') : undefined;
-  const isOurs = (path: string): boolean =>
-    path === checksums || lines!.includes(lineOf(path, readFileSync(join(folder, path))));
+  const isOurs = (path: string): boolean => {
+    const content = readFileSync(join(folder, path));
+    // The list asks the owner to add this line. The next stack file may have other lines to read, so it isn't kept.
+    const unread = path === '.gitignore' ? String(content).replace(/^!\/stack\.yml\r?\n?(?![^])/m, '') : content;
+    return path === checksums || [content, unread].some((each) => lines!.includes(lineOf(path, each)));
+  };
   const found = lines ? filesIn(folder).find((path) => !isOurs(path)) : readdirSync(folder)[0];
   return found && join(folder, found);
 }

@@ -71,12 +71,14 @@ export class StackVariables {
   readonly #project: ReadonlyMap<string, string>;
   readonly #declared: Declared;
   readonly #source: string;
+  readonly #mentioned: ReadonlySet<string>;
 
   /** @param texts those of the Compose files */
   constructor({ variables }: ResolvedProject, declared: Declared, texts: readonly string[]) {
     this.#project = variables;
     this.#declared = declared;
     this.#source = texts.join('\n');
+    this.#mentioned = new Set(namesIn(this.#source));
   }
 
   /** The name of a variable with this value. It has the service's name too if the setting's own is taken. */
@@ -133,6 +135,11 @@ export class StackVariables {
       text: `\${${this.define(service, name, value, word)}}`,
       change: word ? 'private-value' : 'resolved-variable',
     };
+  }
+
+  /** Whether the Compose files use a variable. */
+  isMentioned(name: string): boolean {
+    return this.#mentioned.has(name);
   }
 
   /** Whether a variable always has the same default, which can then become its value. */

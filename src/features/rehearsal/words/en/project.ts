@@ -31,7 +31,8 @@ export const project = {
   converting: { title: 'Converting…', about: 'Reading the project as Compose does' },
   reopen: {
     title: 'Open the folder {name} again',
-    about: 'This page doesn’t store your folder’s files. Your decisions and your edits are still here.',
+    about:
+      'This page doesn’t store your folder’s files. Your decisions and your edits are still here, apart from any values that you typed.',
   },
   refused: 'This project can’t be converted yet',
   addFile: 'Add {name}',

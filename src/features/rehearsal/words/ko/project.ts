@@ -32,7 +32,8 @@ export const project: typeof en.project = {
   converting: { title: '변환 중이에요…', about: 'Compose와 같은 방식으로 프로젝트를 읽는 중' },
   reopen: {
     title: '{name} 폴더를 다시 여세요',
-    about: '폴더의 파일은 저장하지 않거든요. 결정한 내용과 수정한 내용은 그대로 남아 있어요.',
+    about:
+      '폴더의 파일은 저장하지 않거든요. 결정한 내용과 수정한 내용은 남아 있지만, 직접 입력한 값은 다시 넣어야 해요.',
   },
   refused: '아직 변환할 수 없어요',
   addFile: '{name} 추가',

@@ -42,6 +42,10 @@ it('asks for a decision, replaces its own draft, and never what somebody has edi
   });
   expect(loaded.stdout).toBe("it's $5\n");
 
+  expect(convert('--out', out, '--choose', 'image=ssh').stderr).toContain('Did you mean "images"?');
+  appendFileSync(join(out, '.gitignore'), '!/stack.yml\n');
+  expect(convert('--out', out, '--choose', 'images=ssh').status).toBe(0);
+
   appendFileSync(join(out, 'stack.yml'), '# mine\n');
   for (const target of [out, project]) expect(convert('--out', target).status).toBe(2);
   expect(readFileSync(join(out, 'stack.yml'), 'utf8')).toContain('# mine');

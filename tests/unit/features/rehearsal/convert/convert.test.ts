@@ -94,7 +94,7 @@ describe('a converted project', () => {
 it("only excludes the result from a build's context if it's inside", () => {
   const { directory } = folderOf('shop', {});
   expect(converted(shop, { out: `${directory}/deploy/swarm` }).file('DEPLOY.md')).toContain('grep -qsxF deploy/swarm');
-  expect(converted(shop, { out: '/srv/swarm' }).file('DEPLOY.md')).not.toContain('.dockerignore');
+  expect(converted(shop, { out: '/srv/swarm' }).file('DEPLOY.md')).not.toMatch(/>> .*\.dockerignore/);
 });
 
 it.each([
@@ -322,6 +322,13 @@ it('names the options that a tmpfs would lose', () => {
   expect(changes[0]?.what.en).toContain('tmpfs (exec,uid=101)');
 });
 
+it('says before the cutover which ports open to everyone, and which choices to repeat', () => {
+  const project = 'services: { app: { image: a, ports: ["127.0.0.1:8000:80"] } }';
+  expect(converted(project, { choices: { 'private-ports': 'host' }, out: '/srv/swarm' }).file('DEPLOY.md')).toMatch(
+    /--choose private-ports=host[^]*port 8000 .* every address[^]*steps.sh cutover/,
+  );
+});
+
 it('starts the list with open decisions, and ends it with the routine', () => {
   const { changes } = converted(shop);
   const urgency = changes.map((change) => (isOpen(change) ? 'o' : change.needsAttention ? 'a' : 'r'));
@@ -348,7 +355,7 @@ it.each([
 
 it('keeps the result out of the build of a service that stays with Compose', () => {
   const project = 'services: { app: { image: "a:1" }, gpu: { build: ., privileged: true } }';
-  expect(converted(project, { choices: { 'gpu.unsupported': 'outside' } }).file('DEPLOY.md')).toContain(
-    '.dockerignore',
+  expect(converted(project, { choices: { 'gpu.unsupported': 'outside' } }).file('DEPLOY.md')).toMatch(
+    />> .*\.dockerignore/,
   );
 });

@@ -55,6 +55,14 @@ it('leaves harmless values in a stack file that Git takes', () => {
   expect(result.sh('git init -q && git add . && git ls-files')).toContain('stack.yml');
 });
 
+it('has one line for a password that .env gives to both the Compose file and a container', () => {
+  const { file } = converted({
+    'compose.yaml': 'services: { app: { image: a, env_file: .env }, db: { image: b, environment: ["PW=${DB_PW}"] } }',
+    '.env': 'DB_PW=plum7',
+  });
+  expect(file('variables.sh').match(/plum7/g)).toHaveLength(1);
+});
+
 it('names the lines to read before committing', () => {
   const { file, changes } = converted('services:\n  app:\n    image: a # ours\n    command: [serve, --fast]');
   const lineOf = (text: string): number =>
@@ -62,7 +70,7 @@ it('names the lines to read before committing', () => {
       .split('\n')
       .findIndex((line) => line.includes(text)) + 1;
   expect(changes.find(({ kind }) => kind === 'free-text')?.what.en).toContain(
-    `${lineOf('# ours')}, ${lineOf('- serve')}–${lineOf('--fast')} (app.command).`,
+    `${lineOf('# ours')} (#), ${lineOf('- serve')}–${lineOf('--fast')} (app.command).`,
   );
 });
 

@@ -18,7 +18,7 @@ const sections = new Set(['services', 'networks', 'volumes', 'configs', 'secrets
 
 export interface FreeText {
   readonly line: number;
-  /** Such as `web.command`; undefined for a comment or a mistake. */
+  /** Such as `web.command`; `#` for a comment, and undefined for a mistake. */
   readonly key: string | undefined;
 }
 
@@ -28,7 +28,7 @@ export function freeTextIn(stack: string, declared: Declared): FreeText[] {
   const document = parseDocument(stack, { version: '1.1', lineCounter });
   const found = new Map<number, string | undefined>();
   const add = (offset: number, key?: string): void => void found.set(lineCounter.linePos(offset).line, key);
-  for (const { offset } of commentsIn(stack)) add(offset);
+  for (const { offset } of commentsIn(stack)) add(offset, '#');
   // In an edited file, a mistake may turn a value into a key, or hide it from the parser.
   for (const { pos } of document.errors) add(pos[0]);
   visit(document, {
@@ -51,7 +51,7 @@ export function linesOf(texts: readonly FreeText[]): string {
   const runs: { first: number; last: number; key: string | undefined }[] = [];
   for (const { line, key } of texts) {
     const run = runs.at(-1);
-    if (run && run.key === key && (key !== undefined || line === run.last + 1)) run.last = line;
+    if (run && run.key === key && ((key ?? '#') !== '#' || line === run.last + 1)) run.last = line;
     else runs.push({ first: line, last: line, key });
   }
   return runs

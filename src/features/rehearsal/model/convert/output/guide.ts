@@ -62,6 +62,14 @@ export function guide(plan: Plan, changes: readonly Change[], { isCopied, isRemo
   const advice = changes
     .filter(({ kind }) => isAdvice(kind))
     .map((change) => ({ kind: change.kind, service: plan.serviceName(change.service!), line: item(change) }));
+  const made = changes.filter(({ decision }) => decision && Object.hasOwn(options.choices ?? {}, decision.id));
+  const answers = new Set(made.map(({ decision }) => `--choose ${shellWord(`${decision!.id}=${decision!.chosen!}`)}`));
+  const ports = made.flatMap((change) => {
+    const choice = change.decision!.choices.find(({ id }) => id === change.decision!.chosen)!;
+    return change.kind === 'bound-port'
+      ? `- ${markdownText(`${headline(change, language)} ${choice.text[language]}`)}`
+      : [];
+  });
   return [
     `# ${text(words.title)}`,
     ...listOf(
@@ -70,7 +78,7 @@ export function guide(plan: Plan, changes: readonly Change[], { isCopied, isRemo
     ),
     text(isRemote ? words.whereRemote : words.where),
     text(options.out === undefined ? words.twoDownloads : words.notInGit),
-    ...(plan.folder.isRealPath ? [] : [text(words.inProject)]),
+    text(plan.folder.isRealPath ? words.projectPath : words.inProject),
     ...section(
       words.prepare,
       step(words.init, [
@@ -85,6 +93,7 @@ export function guide(plan: Plan, changes: readonly Change[], { isCopied, isRemo
       words.build,
       step(words.login, hasBuilds && !isCopied ? [login] : []),
       step(words.ignore, loaded([...work.ignores])),
+      hasBuilds ? [text(words.context)] : [],
       step(isCopied ? words.copy : words.push, chain(loaded(builds))),
     ),
     ...section(words.secrets, step(words.createSecrets, loaded([...work.secrets.values()]))),
@@ -93,10 +102,14 @@ export function guide(plan: Plan, changes: readonly Change[], { isCopied, isRemo
       step(words.oldServer, isRemote ? ["printf 'user@host: '; read -r OLD_SERVER; export OLD_SERVER"] : []),
       step(words.askContainers, [run('check')]),
       isHeld ? [text(words.versions)] : [],
+      answers.size > 0 && options.out !== undefined
+        ? [text(words.answers), markdownBlock([...answers].join(' ')).trimEnd()]
+        : [],
     ),
     ...section(
       words.deploy,
       [text(words.noAutostart)],
+      ports.length > 0 ? [text(words.ports), ports.join('\n')] : [],
       work.networks.length > 0 ? [text(words.networks)] : [],
       step(words.notCopied, leavesStores ? [run('cutover')] : []),
       step(isRemote ? words.cutoverRemote : words.cutover, chain([run('cutover'), load, ...deploy])),

@@ -47,9 +47,14 @@ function environment(plan: Plan, { name: service, spec, path, out }: Draft): voi
     if (value !== given) plan.gather('template', at, name);
     const isPassedOn = origin?.text === undefined || (origin.text === name && origin.path.at(-1) !== name);
     const { variables } = plan.read;
-    const isFromFile = origin !== undefined && envFiles.includes(origin.file);
+    const isInFile = origin !== undefined && envFiles.includes(origin.file);
+    // With `env_file: .env`, one line may serve the Compose file too, and it should stay one line.
+    const isShared = isInFile && variables.get(name) === value && plan.variables.isMentioned(name);
+    const isFromFile = isInFile && !isShared;
     // It's the same as `NAME: ${NAME}`.
-    const passed = isPassedOn && origin && /^[a-z_]\w*$/i.test(name) && { origin: { ...origin, text: `\${${name}}` } };
+    const passed = (isPassedOn || isShared) &&
+      origin &&
+      /^[a-z_]\w*$/i.test(name) && { origin: { ...origin, ...(isShared && { variables }), text: `\${${name}}` } };
     // Without a value, the container doesn't get the variable at all.
     if (value === null && !variables.has(name))
       plan.variables.adopt(`\${${name.replace(/\W.*/s, '')}-}`, { variables });

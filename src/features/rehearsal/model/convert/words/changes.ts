@@ -10,7 +10,15 @@ export type ChangeKind = keyof typeof changeWords;
 
 /** What may surprise the owner, or leaves them something to do. Anything else is routine, unless they chose it. */
 export const needAttention: ReadonlySet<ChangeKind> = new Set([
-  ...(['other-files', 'merged', 'free-text', 'unset-variable', 'shell-variable', 'resolved-variable'] as const),
+  ...([
+    'other-files',
+    'inactive-profile',
+    'merged',
+    'free-text',
+    'unset-variable',
+    'shell-variable',
+    'resolved-variable',
+  ] as const),
   ...(['renamed-variable', 'resolved-path', 'unenforced', 'partner', 'missing-secret', 'selinux'] as const),
   ...(['own-layer', 'all-pinned', 'mounted-code', 'docker-socket', 'traefik-port', 'random-port'] as const),
   ...(['published-port', 'job'] as const),

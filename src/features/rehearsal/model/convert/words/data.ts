@@ -168,12 +168,12 @@ export const dataWords = {
   },
   'mounted-code': {
     what: text(
-      '빌드에도 쓰는 {source|을/를} {target}에 마운트하고 있어요.',
-      'Mounts {source}, which is also part of its build, at {target}.',
+      '빌드 컨텍스트에 있는 {source|을/를} {target}에 마운트하고 있어요.',
+      'Mounts {source}, which is also in its build context, at {target}.',
     ),
     why: text(
-      '마운트가 이미지의 같은 경로를 가려요. 소스 코드라면 새 이미지를 릴리스해도 실행되는 코드는 바뀌지 않아요.',
-      "The mount hides what the image has there. If it's source code, releasing a new image won't change the code that runs.",
+      '마운트가 이미지의 같은 경로를 가려요. 소스 코드라면 새 이미지를 릴리스해도 실행되는 코드는 바뀌지 않아요. 데이터라면 마운트를 그대로 두고, 이미지에 들어가지 않게 .dockerignore에 적으세요.',
+      "The mount hides what the image has there. If it's source code, releasing a new image won't change the code that runs. If it's data, keep the mount, and list it in .dockerignore so that it stays out of the image.",
     ),
     lesson: 'delivery#push',
   },

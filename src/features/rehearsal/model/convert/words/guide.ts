@@ -23,6 +23,19 @@ export const guideWords = {
     '비밀번호가 든 파일은 Git에 올라가지 않으니, 이 폴더를 서버로 옮길 때는 `scp -r`처럼 직접 복사하세요.',
     'Git leaves out the files that may hold passwords, so copy this folder to the server directly, such as with `scp -r`.',
   ),
+  projectPath: text(
+    '서버에서 프로젝트의 경로가 변환할 때와 다르다면 `variables.sh`의 `STACK_PROJECT`를 고치세요.',
+    'If the project has another path on the server than where you converted it, correct `STACK_PROJECT` in `variables.sh`.',
+  ),
+  answers: text('다시 변환할 때는 같은 선택을 다시 넘기세요.', 'If you convert again, pass your choices again:'),
+  ports: text(
+    '**전환하면 다음 포트에 접속할 수 있는 범위가 달라져요.** 열리는 포트는 먼저 서버 앞단의 방화벽으로 막으세요. ufw로는 막히지 않아요. 닫히는 포트를 쓰던 스크립트는 `docker exec`를 쓰도록 바꾸세요.',
+    "**The cutover changes who can reach these ports.** First block those that open in a firewall in front of the server, since ufw won't. A script that uses one that closes needs `docker exec` instead.",
+  ),
+  context: text(
+    '이제 이미지가 이 서버 밖으로 나가요. Dockerfile이 폴더를 통째로 복사한다면 `.env`와 업로드 폴더 같은 데이터가 `.dockerignore`에 있는지 먼저 확인하세요.',
+    'Your images are about to leave this server. If a Dockerfile copies a whole folder, first make sure that `.dockerignore` lists `.env` and any data, such as uploads.',
+  ),
   inProject: text(
     '이 폴더는 프로젝트 폴더 바로 아래에 두세요. 다른 곳에 두려면 `variables.sh`의 `STACK_PROJECT`를 고치세요.',
     "Put this folder directly inside the project's folder, or else set `STACK_PROJECT` in `variables.sh`.",
@@ -37,8 +50,8 @@ export const guideWords = {
     'Label this node, and no other, as the one with the data. Pinned services only run here.',
   ),
   load: text(
-    '`docker stack deploy`는 `.env`를 읽지 않으니 변수를 셸에 불러오세요.',
-    "Load the variables, since `docker stack deploy` doesn't read `.env`.",
+    '`docker stack deploy`는 `.env`를 읽지 않으니 변수를 셸에 불러오세요. 앞으로 설정을 바꿀 때도 `variables.sh`를 고치세요.',
+    "Load the variables, since `docker stack deploy` doesn't read `.env`. From now on, change your settings in `variables.sh`.",
   ),
   loadWithRegistry: text(
     '`variables.sh`의 `STACK_REGISTRY`에 `ghcr.io/team` 같은 레지스트리를 적고, 변수를 셸에 불러오세요.',
@@ -130,8 +143,8 @@ export const guideWords = {
     "If a migration fails, the command keeps waiting and the old version keeps running. Press Ctrl-C, and read the job's log as in “Check”.",
   ),
   releaseFile: text(
-    '`stack.yml`을 커밋해 두고, 이미지 태그나 `configs/`의 파일을 고친 뒤 다시 배포하세요.',
-    "Commit `stack.yml`. Then change an image's tag or a file in `configs/`, and deploy again.",
+    '`stack.yml`의 사본을 남겨 두고, 이미지 태그나 `configs/`의 파일을 고친 뒤 다시 배포하세요.',
+    "Keep a copy of `stack.yml`. Then change an image's tag or a file in `configs/`, and deploy again.",
   ),
   beforeRelease: text('릴리스할 때는 다음을 주의하세요.', 'Keep this in mind when you release:'),
   graceful: text(

@@ -2,7 +2,10 @@ import { text } from '../../../../../i18n/text.ts';
 
 export const networkWords = {
   'bound-port': {
-    what: text('{port}번 포트가 {address}에만 열려 있어요.', 'Port {port} is only open on {address}.'),
+    what: text(
+      'Compose에서는 {port}번 포트가 {address}에만 열려 있어요.',
+      'Under Compose, port {port} is only open on {address}.',
+    ),
     why: text(
       'Swarm은 특정 주소에만 포트를 공개할 수 없어요. 서버의 프록시나 SSH 터널이 이 포트를 쓴다면 열어 둬야 하는데, Docker가 연 포트는 ufw로 막히지 않아요.',
       "Swarm can't publish a port on just one address. If a proxy on the server or an SSH tunnel uses it, it has to stay open, and ufw doesn't block Docker's ports.",
@@ -31,8 +34,8 @@ export const networkWords = {
       'Port {port} only opens on the current server, to which the service is pinned.',
     ),
     why: text(
-      '호스트 모드는 라우팅 메시를 거치지 않아서, 앱에 방문자의 IP가 그대로 보여요.',
-      "Host mode bypasses the routing mesh, so the app still sees each visitor's address.",
+      '호스트 모드는 라우팅 메시를 거치지 않아서, 앱에 방문자의 IP가 그대로 보여요. 대신 두 태스크가 동시에 뜰 수 없어서 업데이트할 때 잠깐 중단돼요.',
+      "Host mode bypasses the routing mesh, so the app still sees each visitor's address. But two tasks can't share the port, so every update has a gap.",
     ),
     lesson: 'ingress#host-mode',
   },
