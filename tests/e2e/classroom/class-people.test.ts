@@ -74,9 +74,9 @@ test(
     const ben = await join(other, code, 'Ben', true);
     await expect(page.getByText(fill(w.inClass, { code, name: 'Ben' }))).toBeVisible();
     await page.close();
-    await ben.run('echo ben');
+    await ben.run('echo 7');
     await expect(ben.screen).not.toContainText('myweb');
-    await expect(rowOf(board, 'Ben')).toContainText('echo ben');
+    await expect(rowOf(board, 'Ben')).toContainText('echo 7');
     await expect(rowOf(board, 'Ben').getByRole('cell', { name: w.solved })).toHaveCount(0);
 
     await button(other, w.leave).click();
@@ -152,12 +152,12 @@ test(
     await expect(page.getByText(w.youWereRemoved)).toBeVisible();
 
     await Promise.all([board.reload(), page.reload()]);
-    await (await terminalOf(page)).run('echo meanwhile');
+    await (await terminalOf(page)).run('echo 42');
     await expect(page.getByText(w.youWereRemoved)).toBeVisible();
     await board.getByRole('tab', { name: w.tabs.people }).click();
     await undo.press('Enter');
     await board.getByRole('tab', { name: w.tabs.live }).click();
-    await expect(rowOf(board, 'Ann')).toContainText('echo meanwhile');
+    await expect(rowOf(board, 'Ann')).toContainText('echo 42');
     await expect(rowOf(board, 'Ann').getByRole('cell', { name: w.solved })).toHaveCount(1);
     await expect(button(page, w.raise)).toBeVisible();
     await (await terminalOf(page)).start('sleep 1h');

@@ -48,8 +48,8 @@ test(
       await page.waitForURL(`**/ko/${jobs.id}/`);
       const manager = new HostTerminal(page, 'swarm-manager');
       await manager.enter();
-      await manager.run('echo arrived');
-      await expect(board.getByRole('row', { name: /^Ann/ })).toContainText('echo arrived');
+      await manager.run('echo 42');
+      await expect(board.getByRole('row', { name: /^Ann/ })).toContainText('echo 42');
     });
 
     await test.step('if the class moves on while she is away, she goes straight there, without a notice', async () => {
