@@ -72,7 +72,13 @@ test('a draft from the former form is rehearsed, watched, exported and fixed', a
   await page.keyboard.type('# mine');
   await expect(page.getByText(w.outdated.file)).toBeVisible();
   await expect(watch).toBeDisabled();
+  const asked: string[] = [];
+  page.once('dialog', (dialog) => {
+    asked.push(dialog.type());
+    void dialog.accept();
+  });
   await page.reload();
+  expect(asked).toEqual(['beforeunload']);
   await expect(editor).toContainText('# mine');
   await expect(editor).toContainText('TOKEN: password-left-out');
   expect(await page.evaluate(() => JSON.stringify(sessionStorage))).not.toContain('hunter2');

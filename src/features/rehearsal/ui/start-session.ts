@@ -4,6 +4,7 @@ import { releaseTag } from '../../../ui/offline/protocol.ts';
 import { siteRoot } from '../../../ui/layout/site-root.ts';
 import { keepRehearsal, keptRehearsal, takeHandedOver } from './state/saved-draft.ts';
 import { RehearsalSession, type StartWorker } from './state/session.ts';
+import { losesValues } from './state/without-passwords.ts';
 
 /** Milliseconds from the last change until it's stored. */
 const saveDelay = 500;
@@ -37,7 +38,7 @@ export function startSession(language: Language): { session: RehearsalSession; i
   addEventListener('pagehide', keep);
   addEventListener('beforeunload', (event) => {
     keep();
-    if (!isKept.value) event.preventDefault();
+    if (!isKept.value || losesValues(draft.value)) event.preventDefault();
   });
   const handedOver = takeHandedOver();
   if (handedOver) session.load(handedOver);

@@ -39,3 +39,9 @@ export function lackingPasswords({ fileName, stack, before, variables, texts }: 
   const all = [[fileName, stack + before] as const, ...Object.entries(texts), ...Object.entries(variables)];
   return all.flatMap(([name, text]) => (text.includes(placeholder) ? name : []));
 }
+
+/** Whether storing a draft would cost the user something that they've entered. A conversion can be made again. */
+export function losesValues(draft: Draft): boolean {
+  const entered = draft.stack === draft.compose?.base ? { ...draft, stack: '' } : draft;
+  return draft.swarm !== '' || lackingPasswords(withoutPasswords(entered)).length > lackingPasswords(entered).length;
+}
