@@ -50,10 +50,12 @@ test('visitors keep getting answers through a power cut, and the captions follow
   await expect(runningTasks(page)).toHaveCount(3);
   await expect(page.locator('.machines_map .workload-marks_cell.workload-marks_past')).toHaveCount(0);
 
-  // On a narrow phone, a task's name still takes only one line.
+  // On a phone, a node's two tasks share a row, so that the buttons below them stay in place.
   const size = page.viewportSize()!;
-  await page.setViewportSize({ width: 360, height: 740 });
-  await expect(runningTasks(page).first().locator('.workloads_who > :first-child')).toHaveCSS('height', '15px');
+  await page.setViewportSize({ width: 390, height: 740 });
+  const rowsOfTasks = () =>
+    runningTasks(page).evaluateAll((tasks) => new Set(tasks.map((task) => task.getBoundingClientRect().top)).size);
+  await expect.poll(rowsOfTasks).toBe(2);
   await page.setViewportSize(size);
 
   await button(page, 'Open 192.168.99.102:8080 in the browser').first().click();
