@@ -14,7 +14,7 @@ export interface Declared {
 const booleans = /^(true|false|yes|no|on|off)$/i;
 const smallNumbers = /^(0|[1-9]\d{0,2})$/;
 const settings = new Set(
-  `production prod staging development dev test local none auto default enabled disabled
+  `production prod staging development dev test local none auto default latest enabled disabled
   trace debug info notice warn warning error critical fatal json text stdout stderr
   http https tcp udp localhost 0.0.0.0 127.0.0.1 utc etc/utc utf8 utf-8 utf8mb4 c.utf-8 en_us.utf-8`.split(/\s+/),
 );

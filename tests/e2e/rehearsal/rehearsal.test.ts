@@ -153,7 +153,7 @@ test('one question decides for two services or for one, and an edit makes stack.
   await page.getByRole('tab', { name: 'stack.yml' }).click();
   await page.getByRole('textbox', { name: w.tabs.stack }).press('Control+Home');
   await page.keyboard.type('# hunter2\n');
-  await expect(attention).toContainText('read these lines: 1.');
+  await expect(attention).toContainText('read these lines: 1 (#).');
   const files = await downloaded(page, 'swarm.zip');
   expect(JSON.stringify(files)).not.toMatch(/hunter2|!\/stack\.yml\\n/);
   expect((await downloaded(page, 'swarm-private.zip'))['swarm/stack.yml']).toContain('# hunter2');

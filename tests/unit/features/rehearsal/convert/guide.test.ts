@@ -371,3 +371,17 @@ it.each([
   const ended = `'stack services'*) echo shop_db 0/1;; 'service ps'*) echo Complete;; 'service inspect'*) echo ${condition};;`;
   expect(at.run('steps.sh finish', `${deployed} ${ended}`).ok).toBe(ok);
 });
+
+it("leaves none of the app's variables in the shell", () => {
+  const project = { 'compose.yaml': 'services: { db: { image: "app:${TAG}", build: . } }', '.env': 'TAG=1' };
+  const blocks = converted(project)
+    .file('DEPLOY.md')
+    .match(/(?<=```sh\n)[^`]*/g)!;
+  using at = server(project);
+  expect(at.bash(`{ ${blocks.join('')} } >/dev/null 2>&1; echo "[$STACK_NAME]"`, deployed).said).toBe('[]\n');
+});
+
+it('fails to load its variables from another folder', () => {
+  using at = server(database);
+  expect([at.bash('. ./variables.sh').ok, at.bash('cd ..; . swarm/variables.sh').ok]).toEqual([true, false]);
+});

@@ -25,13 +25,16 @@ export interface Route {
   readonly isRemote: boolean;
 }
 
+/** The app's variables mustn't stay in the shell, where another project's Compose would take them for its own. */
+const contained = (block: string): string => (block.includes(load) ? `(\n${block}\n)` : block);
+
 /** The parts of DEPLOY.md. */
 export function guide(plan: Plan, changes: readonly Change[], { isCopied, isRemote }: Route): GuidePart[] {
   const { name, work, options } = plan;
   const { language = 'en', registry } = options;
   const text = (template: Text): string => say(template, { stack: name })[language];
   const step = (template: Text, commands: readonly string[]): string[] =>
-    commands.length > 0 ? [text(template), markdownBlock(commands.join('\n'), 'sh').trimEnd()] : [];
+    commands.length > 0 ? [text(template), markdownBlock(contained(commands.join('\n')), 'sh').trimEnd()] : [];
   let sections = 0;
   const section = (title: Text, ...parts: readonly GuidePart[][]): GuidePart[] =>
     parts.flat().length > 0 ? [`## ${++sections}. ${text(title)}`, ...parts.flat()] : [];
@@ -50,7 +53,7 @@ export function guide(plan: Plan, changes: readonly Change[], { isCopied, isRemo
   const host = registryOf(`${registry ?? ''}/`);
   const login =
     registry === undefined
-      ? 'docker login "${STACK_REGISTRY%%/*}"'
+      ? `${load} && docker login "\${STACK_REGISTRY%%/*}"`
       : `docker login${host ? ` ${shellWord(host)}` : ''}`;
   const deploy = plan.drafts.size > 0 ? [deployCommand(plan)] : [];
   // Without the stack, the app may be back under Compose, and two of them would share the data.
@@ -87,7 +90,7 @@ export function guide(plan: Plan, changes: readonly Change[], { isCopied, isRemo
         'docker swarm join-token worker',
       ]),
       step(words.label, labelCommands(plan)),
-      step(lacksRegistry ? words.loadWithRegistry : words.load, ['chmod 600 variables.sh', load]),
+      step(lacksRegistry ? words.loadWithRegistry : words.load, ['chmod 600 variables.sh']),
     ),
     ...section(
       words.build,

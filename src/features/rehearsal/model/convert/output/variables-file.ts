@@ -53,6 +53,8 @@ export function variablesFile(plan: Plan, registry: string): { text: string; val
       ...exports(recorded),
       ...(recorded.length > 0 ? ['[ ! -e versions.sh ] || . ./versions.sh', ...guards] : []),
     ]),
+    // Elsewhere, it can't find the hashes, the release and the versions. This gives it the status 1.
+    "[ -e variables.sh ] || { echo 'Load variables.sh in its own folder.' >&2; false; }",
   ];
   const all = [...own, ...kept, ...moved, ...recorded];
   return {

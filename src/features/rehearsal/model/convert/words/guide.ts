@@ -50,12 +50,12 @@ export const guideWords = {
     'Label this node, and no other, as the one with the data. Pinned services only run here.',
   ),
   load: text(
-    '`docker stack deploy`는 `.env`를 읽지 않으니 변수를 셸에 불러오세요. 앞으로 설정을 바꿀 때도 `variables.sh`를 고치세요.',
-    "Load the variables, since `docker stack deploy` doesn't read `.env`. From now on, change your settings in `variables.sh`.",
+    '`docker stack deploy`는 `.env`를 읽지 않아서, 아래 명령들은 서브셸에서 `variables.sh`를 불러와요. 앞으로 설정은 이 파일에서 바꾸고, 다른 사용자가 읽지 못하게 하세요.',
+    "`docker stack deploy` doesn't read `.env`, so the commands below load `variables.sh` in a subshell. From now on, change your settings there, and keep it private.",
   ),
   loadWithRegistry: text(
-    '`variables.sh`의 `STACK_REGISTRY`에 `ghcr.io/team` 같은 레지스트리를 적고, 변수를 셸에 불러오세요.',
-    'Set `STACK_REGISTRY` in `variables.sh` to your registry, such as `ghcr.io/team`. Then load the variables.',
+    '`variables.sh`의 `STACK_REGISTRY`에 `ghcr.io/team` 같은 레지스트리를 적으세요. 앞으로 설정은 `.env` 대신 이 파일에서 바꾸고, 다른 사용자가 읽지 못하게 하세요.',
+    'Set `STACK_REGISTRY` in `variables.sh` to your registry, such as `ghcr.io/team`. From now on, change your settings there instead of in `.env`, and keep it private.',
   ),
   build: text('빌드와 푸시', 'Build and push'),
   login: text('레지스트리에 인증이 필요하면 로그인하세요.', 'Log in, if your registry asks for it.'),
@@ -126,8 +126,8 @@ export const guideWords = {
     'If a release changes the data, take a backup first. The services with data stop while it is copied. Backups may hold passwords, so keep them private, also when you copy them to another server.',
   ),
   upgrade: text(
-    '`versions.sh`에 고정된 이미지를 올리려면 `stack.yml`에서 태그를 고치고 배포하세요. 태그가 변수라면 배포할 때마다 `variables.sh`를 불러오기 전에 그 변수를 지정하세요. 어느 쪽이든 고정은 풀려요.',
-    'To upgrade an image that `versions.sh` holds, edit its tag in `stack.yml` and deploy. If the tag is a variable, set it before you load `variables.sh`, for every deployment. Either ends the hold.',
+    '`versions.sh`에 고정된 이미지를 올리려면 `stack.yml`에서 태그를 고치고 배포하세요. 태그가 변수라면 `variables.sh`에서 값을 바꾸거나, 배포할 때마다 먼저 `export TAG=2.0`처럼 지정하세요. 어느 쪽이든 고정은 풀려요.',
+    'To upgrade an image that `versions.sh` holds, edit its tag in `stack.yml` and deploy. If the tag is a variable, change it in `variables.sh`, or export it before every deployment, as in `export TAG=2.0`. Either ends the hold.',
   ),
   newerBuild: text(
     '같은 태그의 새 빌드를 받으려면 `versions.sh`에서 그 서비스의 `STACK_DIGEST` 줄을 지우고 배포하세요. 고정이 풀린 뒤에는 `docker service update --with-registry-auth --image IMAGE:TAG {stack}_SERVICE`를 쓰세요.',

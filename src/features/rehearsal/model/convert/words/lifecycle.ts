@@ -53,8 +53,8 @@ export const lifecycleWords = {
       "An update stops the old task first, so there's a short gap.",
     ),
     why: text(
-      '두 태스크가 같은 데이터에 쓰면 데이터가 깨질 수 있어요. 업로드처럼 파일을 추가하기만 한다면 start-first로 바꿔도 돼요. 바뀐 것이 없는 서비스는 배포해도 재시작되지 않아요.',
-      "Two tasks that write to the same data could corrupt it. If they only add files, as with uploads, you can switch to start-first. A deployment that doesn't change this service leaves it running.",
+      '두 태스크가 같은 데이터에 쓰면 데이터가 깨질 수 있어요. start-first로 바꾸는 건 업로드처럼 파일을 추가하기만 하는 서비스에서만 하세요. 바뀐 것이 없는 서비스는 배포해도 재시작되지 않아요.',
+      "Two tasks that write to the same data could corrupt it. Only switch to start-first if they do nothing but add files, as with uploads. A deployment that doesn't change this service leaves it running.",
     ),
     lesson: 'rolling-updates#no-gap',
   },
