@@ -127,7 +127,7 @@ describe('a lab of a program', () => {
 
   it('rejects an unknown field in the description of an image', () => {
     expect(() => createLab({ images: { app: { prot: 1 } as object } })).toThrow(
-      'images["app"] has no field "prot". Its fields are port, answers, log, startsIn, exit, tags, webApp. Did you mean "port"?',
+      'images["app"] has no field "prot". Its fields are port, answers, log, startsIn, exit, jobs, tags, webApp. Did you mean "port"?',
     );
   });
 
