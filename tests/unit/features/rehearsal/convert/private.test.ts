@@ -92,6 +92,11 @@ describe('a variable stays one', () => {
     expect(valueIn(result, spelled, 'export TAG=new')).toBe(value.replace(/old|private|^$/, 'new'));
   });
 
+  it('also if its value is only given for loading variables.sh', () => {
+    using result = written('services: { app: { image: "app:${TAG:-1}" } }');
+    expect(result.sh(`bash -c 'TAG="2 b" . ./variables.sh; printenv TAG'`)).toBe('2 b\n');
+  });
+
   it("and a new tag ends the hold on today's image", () => {
     using result = written('services: { db: { image: "store:${TAG:-latest}", volumes: [/data] } }');
     const image = String(result.stack.services['db']?.['image']);

@@ -6,7 +6,9 @@ const firstRelease = '1';
 /** Remembers what it has exported, so that the next variables.sh and the next conversion can tell that from the owner's. */
 const stackDefault = [
   'stack_default() {',
-  '  if eval "[ -n \\"\\${$1-}\\" ] && [ \\"\\${$1-}\\" != \\"\\${STACK_LOADED_$1-}\\" ]"; then export "$1"',
+  '  if eval "[ -n \\"\\${$1-}\\" ] && [ \\"\\${$1-}\\" != \\"\\${STACK_LOADED_$1-}\\" ]"; then',
+  '    # Unsetting it first keeps a value that was only given for this command, as in TAG=2 . ./variables.sh.',
+  '    eval "set -- $1 \\"\\$$1\\""; unset "$1"; export "$1=$2"',
   '  elif [ $# = 2 ]; then export "$1=$2" "STACK_LOADED_$1=$2"',
   '  else unset "$1"; fi',
   '}',
