@@ -41,6 +41,7 @@ volumes:
 `,
   Dockerfile: 'FROM alpine\nCOPY version /www/\nCMD ["busybox", "httpd", "-f", "-p", "8000", "-h", "/www"]\n',
   version: 'one\n',
+  '.env': 'KEY=sunflower\n',
 };
 
 /** Swarm has no `group_add`, so `site` stays with Compose. */

@@ -53,6 +53,8 @@ interface Work {
   readonly builds: Map<string, string[]>;
   /** Commands that keep the result's folder out of a build's context. */
   readonly ignores: Set<string>;
+  /** The env files and secrets' files that a build could copy. */
+  readonly privateInBuilds: Set<string>;
   /** By the names of their variables. */
   readonly versions: Map<string, Version>;
   readonly stores: Map<string, Store>;
@@ -101,6 +103,7 @@ export class Plan {
   readonly work: Work = {
     builds: new Map(),
     ignores: new Set(),
+    privateInBuilds: new Set(),
     versions: new Map(),
     stores: new Map(),
     networks: [],

@@ -84,6 +84,21 @@ const olderPostgres = `*'println .Name .Destination'*) echo ${anonymous} /var/li
 const published = "*PortBindings*) echo ' 80/tcp';;";
 const hasFiles = "*'-type f'*) echo store/PG_VERSION;;";
 
+describe('an image', () => {
+  const project = { 'compose.yaml': 'services: { app: { build: ., env_file: .env } }', '.env': 'KEY=sunflower\n' };
+  const having = (file: string): string => `export*) tar -cf - -C .. ./${file};;`;
+
+  it("isn't pushed with the project's env file in it, unless the owner allows that", () => {
+    using at = server(project);
+    at.write('../.env', project['.env']);
+    at.write('../other.env', 'KEY=example\n');
+    const isPushed = (file: string): boolean => at.run('docker push', having(file)).calls.includes('push');
+    expect([isPushed('.env'), isPushed('other.env')]).toEqual([false, true]);
+    at.write('pushable.txt', `${at.variable('STACK_PROJECT')}/.env\n`);
+    expect(isPushed('.env')).toBe(true);
+  });
+});
+
 describe('before anything stops', () => {
   it("shows a container's own files, without their folders and its mounts", () => {
     using at = server(database);

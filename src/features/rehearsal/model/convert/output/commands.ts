@@ -28,14 +28,15 @@ export const networkCommands = (plan: Plan): string[] =>
     );
 
 export function buildCommands(plan: Plan, isCopied: boolean): string[] {
-  const { builds } = plan.work;
+  const { builds, privateInBuilds } = plan.work;
   const images = [...builds.keys()].map((image) => `"${image}"`);
+  const vet = privateInBuilds.size > 0 ? [`bash steps.sh vet ${images.join(' ')}`] : [];
   const others = `$(docker node ls --format '{{if not .Self}}{{.Hostname}}{{end}}')`;
   return [
     ...[...builds].map(([image, words]) => [`docker build --tag "${image}"`, ...words].join(' \\\n  ')),
     ...(isCopied
       ? [`(for node in ${others}; do\n  docker save ${images.join(' ')} | ssh "$node" docker load || exit\ndone)`]
-      : images.map((image) => `docker push ${image}`)),
+      : [...vet, ...images.map((image) => `docker push ${image}`)]),
   ];
 }
 

@@ -111,7 +111,11 @@ function addBuild(plan: Plan, service: string): string {
   const image = builtImage(plan, service);
   const { build } = plan.read.project.services[service] ?? {};
   if (build && !plan.work.builds.has(image)) plan.work.builds.set(image, buildWords(plan, service, build));
-  if (build) keepOutOf(plan, build);
+  if (!build) return image;
+  keepOutOf(plan, build);
+  const secrets = Object.values(plan.read.project.secrets).flatMap(({ file }) => file ?? []);
+  for (const path of [...plan.filesRead.filter((file) => !/\.ya?ml$/.test(file)), ...secrets])
+    if (isWithin(path, build.context) && plan.folder.entry(path)) plan.work.privateInBuilds.add(path);
   return image;
 }
 

@@ -33,8 +33,8 @@ export const guideWords = {
     "**The cutover changes who can reach these ports.** First block those that open in a firewall in front of the server, since ufw won't. A script that uses one that closes needs `docker exec` instead.",
   ),
   context: text(
-    '이제 이미지가 이 서버 밖으로 나가요. Dockerfile이 폴더를 통째로 복사한다면 `.env`와 업로드 폴더 같은 데이터가 `.dockerignore`에 있는지 먼저 확인하세요.',
-    'Your images are about to leave this server. If a Dockerfile copies a whole folder, first make sure that `.dockerignore` lists `.env` and any data, such as uploads.',
+    '이제 이미지가 이 서버 밖으로 나가요. Dockerfile이 폴더를 통째로 복사한다면 업로드 폴더 같은 데이터가 `.dockerignore`에 있는지 먼저 확인하세요.',
+    'Your images are about to leave this server. If a Dockerfile copies a whole folder, first make sure that `.dockerignore` lists any data, such as uploads.',
   ),
   inProject: text(
     '이 폴더는 프로젝트 폴더 바로 아래에 두세요. 다른 곳에 두려면 `variables.sh`의 `STACK_PROJECT`를 고치세요.',

@@ -6,6 +6,10 @@ export const stepWords = {
     '{project} 프로젝트의 컨테이너가 없어요. 앱이 내려가 있다면 먼저 띄우고, 다른 이름으로 돌고 있다면 COMPOSE_PROJECT_NAME을 지정해서 다시 변환하세요. 처음 설치하는 거라면 bash steps.sh install을 실행하고 계속하세요.',
     'The project {project} has no containers. If the app is down, start it first. If it runs under another name, set COMPOSE_PROJECT_NAME and convert again. For a first installation, run "bash steps.sh install" and go on.',
   ),
+  privateFile: text(
+    '{image} 이미지에 {file} 파일이 들어 있어서 푸시하지 않았어요. .dockerignore에 넣고 다시 빌드하세요. 앱이 이미지 안의 그 파일을 읽어야 하고 레지스트리에 올라가도 괜찮다면 pushable.txt에 그 경로를 적으세요.',
+    'Nothing was pushed, because {image} contains {file}. Add that file to .dockerignore, and build again. If the app needs it in the image, and the registry may have it, add its path to pushable.txt.',
+  ),
   ownFiles: text(
     '{name} 컨테이너가 마운트 밖에 쓴 파일이에요({count}개). 백업에는 들어가지만 스택에는 없어요.',
     "{name} has written these files outside its mounts ({count}). The backup will have them, but the stack won't:",

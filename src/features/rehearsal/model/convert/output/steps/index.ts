@@ -9,6 +9,7 @@ import { shellPath } from '../shell.ts';
 import { backups } from './backups.ts';
 import { basics } from './basics.ts';
 import { check } from './check.ts';
+import { images } from './images.ts';
 import { move } from './move.ts';
 import { networks } from './networks.ts';
 
@@ -82,6 +83,11 @@ function lists(plan: Plan, isRemote: boolean): string[] {
         ),
       ),
     ]),
+    '# What no image may take to a registry.',
+    list(
+      'private',
+      [...work.privateInBuilds].map((path) => shellPath(plan, path)),
+    ),
     '# What each backup has.',
     places('backed_up', backedUp(plan)),
     '# What comes from the old server.',
@@ -120,6 +126,6 @@ export function stepsFile(plan: Plan, isRemote: boolean): string {
     'shopt -s inherit_errexit',
     'umask 077',
   ];
-  const parts = [basics, backups, networks, check, move].map((part) => part(said));
+  const parts = [basics, images, backups, networks, check, move].map((part) => part(said));
   return `${[start.join('\n'), lists(plan, isRemote).join('\n'), ...parts].join('\n\n')}\n`;
 }

@@ -139,7 +139,7 @@ back() {
 mkdir -p state
 is_new=false
 case \${1-} in
-  check | cutover | finish | restore | back | compose) "$@" ;;
+  vet | check | cutover | finish | restore | back | compose) "$@" ;;
   back-up) back_up ;;
   install) is_new=true; cutover ;;
   *) fail 'bash steps.sh check | cutover | install | finish | back-up | restore [FOLDER] | back | compose …' ;;
