@@ -63,6 +63,10 @@ const texts = {
     ko: '배포하기 전에 확인하세요. {names}의 이미지가 빌드한 머신에만 있어요.',
     en: 'Check before you deploy: the image of {names} exists only where it was built.',
   },
+  noRoutes: {
+    ko: '배포하기 전에 확인하세요. {names}의 Traefik이 이 엔진에서는 라우트를 하나도 찾지 못해요.',
+    en: 'Check before you deploy: in {names}, Traefik finds no routes on this engine.',
+  },
   warns: { ko: '배포하기 전에 경고 {n}개를 확인하세요.', en: 'Check {n} {n|warning|warnings} before you deploy.' },
   doubtful: {
     ko: '오류는 없지만 확인하지 못한 서비스가 있어요: {names}.',
@@ -128,12 +132,11 @@ function sentenceOf(facts: Facts, findings: readonly Finding[], hasGuessed: bool
   const counting = (text: Text, { length: n }: readonly unknown[]) => (n > 0 ? say(text, { n }) : undefined);
   const isUnsure = ({ severity, kind, guess }: Finding) => severity !== 'risk' || guess || kind === 'unset-variable';
   const doubt = naming(texts.doubtful, [...notUp, ...unchecked, ...about('failure', general.flat())]);
+  const ofKind = (name: string, some: readonly Finding[]) => some.filter(({ kind }) => kind === name);
   const warning =
     naming(texts.data, about('data', shown[0] ?? [])) ??
-    naming(
-      texts.localImage,
-      caused.flat().filter(({ kind }) => kind === 'local-image'),
-    ) ??
+    naming(texts.noRoutes, ofKind('old-client', caused.flat())) ??
+    naming(texts.localImage, ofKind('local-image', caused.flat())) ??
     (caused.flat().every(isInterruption) ? doubt : undefined) ??
     counting(texts.warns, caused);
   if (warning) return joined(warning, interruptionOf(facts, caused.flat()));

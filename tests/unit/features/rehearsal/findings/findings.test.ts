@@ -104,6 +104,7 @@ describe('a finding', () => {
   ])('names %s, with its line', async (_, text, expected) => {
     const rehearsal = await deployed(`services:\n  ${text}\n`);
     expect(seriousIn(rehearsal)).toEqual([expected]);
+    expect(rehearsal.verdict.text.en.includes('finds no routes')).toBe(expected.startsWith('old-client'));
   });
 
   it('reads files as Windows saves them', async () => {
