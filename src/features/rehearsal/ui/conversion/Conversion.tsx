@@ -25,6 +25,18 @@ const Guide = lazy(() => import('./Guide.tsx'));
 
 const sampleSuffix = /[-._](sample|example|template|dist)$/;
 
+/** Like `split`, but a question stays where it first appeared, so that nothing moves under the pointer once it's answered. */
+function useSplit(changes: readonly Change[], test: (change: Change) => boolean): [Change[], Change[]] {
+  const [places] = useState(() => new Map<string, boolean>());
+  const [passing] = split(changes, test);
+  for (const change of changes) {
+    const id = change.decision?.groupId;
+    if (id !== undefined && !places.has(id)) places.set(id, passing.includes(change));
+  }
+  const isOpen = ({ decision }: Change): boolean => decision !== undefined && decision.chosen === undefined;
+  return split(changes, (change) => isOpen(change) || (places.get(change.decision?.groupId ?? '') ?? test(change)));
+}
+
 /** What the owner has to answer before the project can be converted and rehearsed. */
 export function Questions(): JSX.Element | null {
   const { session, w } = useRehearsal();
@@ -53,11 +65,10 @@ export function Questions(): JSX.Element | null {
 
 function Decisions({ converted, choices }: { converted: Converted; choices: Compose['choices'] }): JSX.Element {
   const { session, w } = useRehearsal();
-  // An answered decision keeps its place, so that nothing moves under the pointer.
   const isAsked = ({ decision }: Change): boolean =>
     decision !== undefined &&
     (decision.chosen === undefined || decision.id === 'images' || Object.hasOwn(choices, decision.id));
-  const [asked, others] = split(useChanges(converted, session.draft.value.stack), isAsked);
+  const [asked, others] = useSplit(useChanges(converted, session.draft.value.stack), isAsked);
   const idOf = ({ decision }: Change): string => `${decision!.groupId} ${decision!.ownId}`;
   return (
     <>
@@ -74,7 +85,7 @@ function Decisions({ converted, choices }: { converted: Converted; choices: Comp
 /** What needs attention, and the routine changes folded below it. */
 function AttentionFirst({ changes }: { changes: readonly Change[] }): JSX.Element {
   const { w } = useRehearsal();
-  const [notable, routine] = split(changes, ({ needsAttention }) => needsAttention);
+  const [notable, routine] = useSplit(changes, ({ needsAttention }) => needsAttention);
   return (
     <>
       {notable.length > 0 && (
