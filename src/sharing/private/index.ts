@@ -1,4 +1,5 @@
 import type { Script, ScriptMoment } from '../../lab/index.ts';
+import { swarmKeysOf } from '../../lab/rules/swarm-keys.ts';
 import { namesInTwin, passagesIn, stringsIn, type Passage, type Place } from './passages.ts';
 import { PublicWords } from './public-words.ts';
 import { isProse, linesIn, valuesIn } from './values.ts';
@@ -86,11 +87,12 @@ function setUpOf({ lines }: Script, isInherited: boolean): unknown[] {
  * @param beside what is shared together with the lab
  */
 export function ownValuesInLab(script: Script, lesson?: object, beside: readonly Passage[] = []): OwnValue[] {
-  const { own, twin, topology } = script.header;
+  const { own, twin, topology, seed } = script.header;
   const setUp = setUpOf(script, lesson === undefined || 'project' in lesson);
   const added = script.lines.flatMap(({ input }) => (input.type === 'host.add' ? input.host : []));
   const names = [...stringsIn(topology), ...added, ...(twin ? namesInTwin(twin) : [])];
-  return ownValues([...passagesIn(script), ...beside], [lesson, setUp, own], names);
+  const keys = swarmKeysOf(seed, [...topology.hosts.map(({ name }) => name), ...added]);
+  return ownValues([...passagesIn(script), ...beside], [lesson, setUp, own, keys], names);
 }
 
 /** The lab as it was before the first of these values; undefined if one of them is there from the start. */

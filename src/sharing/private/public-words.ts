@@ -21,12 +21,21 @@ const measure = new RegExp(
   'i',
 );
 
+/** A join token or an unlock key. Its start tells the lab's from a real swarm's, even if the rest was mistyped. */
+export const swarmKey = /SWM(?:TKN|KEY)-1-[\w+/-]*/g;
+const startOf = (key: string): string => key.slice(0, 17);
+
+/** Where a text gives a password, as opposed to using the same word in a sentence or as a command. */
+const givenValue = /(?:(\w+)(?:=|: )|\b(?:echo|printf)(?: -n)? | -p ?)["']?([a-z]+)(?![\w-])/gi;
+const passwordsGivenIn = (text: string): string[] =>
+  [...text.matchAll(givenValue)].flatMap(([, name, word]) => (name === undefined || isPasswordName(name) ? word! : []));
+
 /** Tells the words that give nothing away, given the texts that they're in. */
 export class PublicWords {
-  readonly #lesson: Vocabulary;
   readonly #names: Vocabulary;
   readonly #all: Vocabulary;
   readonly #declared: Declared;
+  readonly #keys: ReadonlySet<string>;
 
   /**
    * @param texts those that are searched, for the names in them
@@ -36,13 +45,17 @@ export class PublicWords {
   constructor(texts: readonly string[], supplied: readonly string[], names: readonly string[]) {
     const lesson = [...new Set(supplied)].flatMap(wordsOf);
     const own = [...namesIn(texts), ...names.flatMap(wordsOf)];
-    this.#lesson = new Vocabulary(lesson);
+    const lessonWords = new Vocabulary(lesson);
     this.#names = new Vocabulary(own);
     this.#all = new Vocabulary([...lesson, ...own, ...wordsOf(`${product.docker} ${product.others} ${commonWords}`)]);
     const none = new Set<string>();
-    // A short password that is one typo from some word of the lesson is likelier to be one's own.
-    const isGiven = (word: string): boolean =>
-      word.length > 5 ? this.#lesson.resembles(word) : this.#lesson.has(word);
+    this.#keys = new Set(supplied.flatMap((text) => text.match(swarmKey) ?? []).map(startOf));
+    const values = new Vocabulary(supplied.flatMap(passwordsGivenIn));
+    const isGiven = (word: string): boolean => {
+      const known = /^[a-z]+$/i.test(word) ? values : lessonWords;
+      // A short password that is one typo from some word of the lesson is likelier to be one's own.
+      return word.length > 5 ? known.resembles(word) : known.has(word);
+    };
     const isFromLesson = (value: string): boolean => lesson.length > 0 && wordsOf(value).every(isGiven);
     this.#declared = { hosts: new Set(own), ports: none, paths: none, isFromLesson };
   }
@@ -50,6 +63,11 @@ export class PublicWords {
   /** Whether it's one of the public words as it stands. */
   has(word: string): boolean {
     return this.#all.has(word);
+  }
+
+  /** Whether a join token or an unlock key is the lab's own, or too short to be anyone's. */
+  isLabsKey(key: string): boolean {
+    return key === startOf(key) || this.#keys.has(startOf(key));
   }
 
   isName(word: string): boolean {

@@ -1,6 +1,6 @@
 import { isPasswordName } from './harmless.ts';
 import { isName, isNamingFlag, settingName } from './names.ts';
-import type { PublicWords } from './public-words.ts';
+import { swarmKey, type PublicWords } from './public-words.ts';
 
 /* Finds the values in a command, a file or a form that aren't plainly harmless, line by line. */
 
@@ -26,9 +26,9 @@ export interface Span {
   readonly end: number;
 }
 
-/** Join tokens and unlock keys are the lab's own, and templates and variables take their values from elsewhere. */
+/** Templates and variables take their values from elsewhere. */
 const noValue =
-  /SWM(?:TKN|KEY)-1-[\w+/-]*|\{\{[^{}]{0,200}\}\}|\$\{\w+(?::?\?[^}]{0,200})?|\$[A-Z][A-Z_]*\d?(?!\w)|(?<![\w-])left-out(?:-\d+)?|password-left-out/g;
+  /\{\{[^{}]{0,200}\}\}|\$\{\w+(?::?\?[^}]{0,200})?|\$[A-Z][A-Z_]*\d?(?!\w)|(?<![\w-])left-out(?:-\d+)?|password-left-out/g;
 /** A long option, a few short ones, or the letter of one that its value follows at once. */
 const option =
   /(?<=^|[\s"'[,(])(?:(?:--|[–—])[a-z][a-z-]*\d?(?![^\s="',\]])|-[a-zA-Z]{1,5}(?![^\s="',;\])])|-[a-zA-Z])/g;
@@ -107,6 +107,7 @@ export function valuesIn(
   if (isPassword && !words.isHarmless(line.trim(), 'password'))
     return [{ start: line.search(/\S/), end: line.trimEnd().length }];
   const literal = line
+    .replace(swarmKey, (key) => (words.isLabsKey(key) ? blank(key) : key))
     .replace(noValue, blank)
     .replace(/\$(\w+)/g, (whole, name: string) => (words.isName(name) ? blank(whole) : whole));
   const rest = literal.replace(settingName, (name) => (isName(name) ? blank(name) : name)).replace(option, blank);

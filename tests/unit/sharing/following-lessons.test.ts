@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { lessons } from '../../../src/course/loaders.ts';
-import type { Input } from '../../../src/lab/index.ts';
+import { createLab, type Input } from '../../../src/lab/index.ts';
+import { swarmKeysOf } from '../../../src/lab/rules/swarm-keys.ts';
 import { headerOf, topologyOf } from '../../../src/lab/script/header.ts';
 import { terminalOf } from '../../../src/lab/script/tabs.ts';
 import type { Action, Lesson } from '../../../src/lessons/model/schema.ts';
@@ -9,7 +10,7 @@ import { readLesson } from '../../support/content.ts';
 
 const header = headerOf(topologyOf({ nodes: 3, managers: 1, swarm: true }), 'seed');
 
-const joinToken = 'SWMTKN-1-3pu6hszjas19xyp7ghgosyx9k8atbfcr8p2is99znpy26u2lkl-1awxwuwd3z9j1z3puu7rcgdbx';
+const joinToken = swarmKeysOf(header.seed, ['swarm-manager'])[0]!;
 
 const linesOf = (actions: readonly Action[]): string[] =>
   actions
@@ -80,4 +81,17 @@ test('a password of one’s own brings one question, however often it is used', 
   const commands = [...commandsOf(lesson), 'mysql -uwordpress -p1q2w3e4r', 'docker run -e DB_PASSWORD=1q2w3e4r nginx'];
   const own = commands.map((line) => line.replaceAll('1q2w3e4r', 'sunflower'));
   expect(asked(lesson, own)).toEqual(['sunflower']);
+});
+
+test.each(['password', 'secret', 'root', 'docker'])(
+  '%s is one’s own password, although the lesson has the word',
+  async (word) =>
+    expect(asked(await readLesson('secrets'), [`docker run -e DB_PASSWORD=${word} nginx`])).toEqual([word]),
+);
+
+test("a real swarm's join token brings a question, and the lab's doesn't", async () => {
+  const real = 'SWMTKN-1-3pu6hszjas19xyp7ghgosyx9k8atbfcr8p2is99znpy26u2lkl-1awxwuwd3z9j1z3puu7rcgdbx';
+  const tokens = [real, createLab(header).view().swarm!.managerToken];
+  const typed = tokens.map((token) => `docker swarm join --token ${token} 192.168.99.100:2377`);
+  expect(asked(await readLesson('first-swarm'), typed)).toEqual([real]);
 });
