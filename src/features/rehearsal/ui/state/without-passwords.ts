@@ -14,7 +14,7 @@ const commentIn = (line: string): number => line.search(/(?<!\S)#(?!\S)/);
 export function withoutPasswords(draft: Draft): Draft {
   const { stack, before, swarm, variables, texts, folder, compose } = draft;
   const all = [stack, before, compose?.base ?? '', ...Object.values(texts)];
-  const words = new PublicWords(all, [examples.update.variables.DB_PASSWORD], Object.keys(texts));
+  const words = new PublicWords(all, [`DB_PASSWORD=${examples.update.variables.DB_PASSWORD}`], Object.keys(texts));
   const mask = (text: string): string => masked(text, words, placeholder, commentIn);
   const safe = Object.entries(variables).map(([name, value]): [string, string] => {
     const line = `${name}=${value}`;
