@@ -73,7 +73,10 @@ const environmentOf = ({ container: { main } }: Running, all: readonly Running[]
 const commandOf = ({ container: { argv, main, config } }: Running): Pairs => [
   ['arguments', JSON.stringify(argv)],
   ['working directory', main?.cwd],
-  ['health check', config.Healthcheck?.Test?.length ? JSON.stringify(config.Healthcheck.Test) : undefined],
+  [
+    'health check',
+    (config.Healthcheck?.Test?.[0] ?? 'NONE') === 'NONE' ? undefined : JSON.stringify(config.Healthcheck!.Test),
+  ],
 ];
 
 const userOf = ({ container: { main } }: Running): Pairs => [

@@ -22,7 +22,7 @@ export const hasHostPort = ({ ports = [] }: ServiceContent): boolean =>
   ports.some(({ mode, published }) => mode === 'host' && published !== undefined);
 
 export const hasHealthCheck = ({ healthcheck }: ServiceContent): boolean =>
-  healthcheck !== undefined && healthcheck.disable !== true && healthcheck.test?.[0] !== 'NONE';
+  healthcheck?.disable !== true && (healthcheck?.test?.[0] ?? 'NONE') !== 'NONE';
 
 export const constraintsOf = ({ deploy }: ServiceContent): readonly string[] => deploy?.placement?.constraints ?? [];
 

@@ -46,7 +46,7 @@ describe('the comparison', () => {
 
   it.each([
     ['# The shop', '# Our shop', 'same', 'gets the same'],
-    ['\n  proxy:\n', '\n  proxy:\n    healthcheck: { test: curl localhost }\n', 'same', 'gets the same'],
+    [/(?<=\n {2}proxy:[^]*?healthcheck:\n)/, '      test: curl localhost\n', 'same', 'gets the same'],
     ['name: shop_data', 'name: orders', 'loses-data', 'db (/var/lib/postgresql)'],
     ['\n  proxy:\n', '\n  front:\n', 'edited', 'proxy (service: *)'],
     ['\n  proxy:\n', '\n  proxy:\n    profiles: [a]\n', 'incomplete', 'Additional property profiles'],

@@ -359,3 +359,26 @@ it('keeps the result out of the build of a service that stays with Compose', () 
     />> .*\.dockerignore/,
   );
 });
+
+describe("what a Compose file doesn't tell", () => {
+  const { services } = converted(`services:
+  setup: { image: app }
+  web: { image: app, depends_on: { setup: { condition: service_completed_successfully } } }
+  mail: { image: mail, networks: [fixed] }
+networks: { fixed: { ipam: { config: [{ subnet: 172.18.0.0/16 }] } } }`).stack;
+
+  it("an image's own health check can't kill a slow server or a job", () =>
+    expect([services['web']!['healthcheck'], services['setup']!['healthcheck']]).toEqual([
+      { start_period: '5m' },
+      { disable: true },
+    ]));
+
+  it('a job that others wait for may itself be too early', () =>
+    expect(services['setup']!.deploy['restart_policy']).toMatchObject({ condition: 'on-failure', max_attempts: 60 }));
+
+  it("another node's bridges may have the project's subnet", () =>
+    expect([services['mail']!.deploy['placement'], services['web']!.deploy['placement']]).toEqual([
+      { constraints: ['node.labels.shop.data == true'] },
+      undefined,
+    ]));
+});

@@ -120,6 +120,7 @@ describe('before anything stops', () => {
       `${published} *netstat*) echo tcp 0 0 172.18.0.2:80;;`,
       'port (80)',
     ],
+    ['another port that only listens on one address', '*netstat*) echo tcp 0 0 172.18.0.2:8080;;', 'port (8080)'],
     ['an unhealthy container', 'ps*health=*) echo db;;', 'db is unhealthy'],
     ["a service that isn't in the stack", "'container inspect'*compose.service*) echo debug;;", 'no service debug'],
     ['an app without containers', 'ps*) ;;', 'steps.sh install'],
@@ -148,10 +149,15 @@ describe('before anything stops', () => {
     expect([ok, said]).toEqual([false, expect.stringContaining(`the ${kind} ${name},`)]);
   });
 
-  it.each(['0.0.0.0:80', ':::80', '172.18.0.2:8080'])('accepts a container that listens on %s', (address) => {
-    using at = server(database);
-    expect(at.run('steps.sh check', `${published} *netstat*) echo tcp 0 0 ${address};;`).ok).toBe(true);
-  });
+  it.each(['0.0.0.0:80', ':::80', '172.18.0.2:8080'])(
+    'accepts a container named like its service that listens on %s',
+    (address) => {
+      using at = server(database);
+      expect(
+        at.run('steps.sh check', `${published} *Hostname*) echo db;; *netstat*) echo tcp 0 0 ${address};;`).ok,
+      ).toBe(true);
+    },
+  );
 
   it("accepts an anonymous volume that is empty, or that the owner doesn't need", () => {
     using at = server(database);

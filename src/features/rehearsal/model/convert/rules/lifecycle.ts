@@ -42,9 +42,11 @@ function restarts(plan: Plan, draft: Draft): void {
   if (waits.length > 0) plan.note('depends-on', [...path, 'depends_on'], { names: waits.join(', ') });
   if (draft.isJob) {
     deploy['mode'] = spec.deploy?.mode?.startsWith('global') ? 'global-job' : 'replicated-job';
-    const retries = waits.length > 0 ? JOB_ATTEMPTS : attempts;
+    // Another service's name only resolves once it's up, so a job may be too early without saying that it waits.
+    const mayBeEarly = waits.length > 0 || isAwaited(plan, name);
+    const retries = mayBeEarly ? JOB_ATTEMPTS : attempts;
     deploy['restart_policy'] =
-      condition === 'none' && waits.length === 0
+      condition === 'none' && !mayBeEarly
         ? { condition }
         : { delay: '5s', ...own, condition: 'on-failure', ...(retries && { max_attempts: retries }) };
     for (const key of ['update_config', 'rollback_config'] as const)

@@ -79,6 +79,9 @@ function declare(plan: Plan, key: string): void {
   for (const field of dropped) plan.gather('dropped', at, `networks.${key}.${field}`);
 }
 
+/** Where an engine takes the subnets of its bridges from, such as docker_gwbridge's. */
+const bridgePools = /^(172\.(1[6-9]|2\d|3[01])|192\.168)\./;
+
 export function convertNetworks(plan: Plan): void {
   const { project } = plan.read;
   for (const draft of plan.drafts.values()) {
@@ -98,6 +101,10 @@ export function convertNetworks(plan: Plan): void {
       draft.constraints.add(plan.pin);
       plan.note('host-network', [...path, 'network_mode']);
     } else if (keys.includes('bridged')) plan.note('default-bridge', [...path, 'network_mode']);
+    if (keys.some((key) => project.networks[key]?.ipam?.config?.some(({ subnet = '' }) => bridgePools.test(subnet)))) {
+      draft.constraints.add(plan.pin);
+      plan.gather('own-subnet', [], name);
+    }
     const attachments = keys.map((key) => {
       declare(plan, key);
       const at = [...path, 'networks', key];

@@ -71,8 +71,12 @@ function environment(plan: Plan, { name: service, spec, path, out }: Draft): voi
 /** Compose never stops a container that is slow to start, so its `start_period` wasn't chosen with that in mind. */
 const isLongStart = (duration = ''): boolean => /h|^([5-9]|\d\d)m(?!s)/.test(duration);
 
-function healthCheck(plan: Plan, { spec: { healthcheck }, path, out }: Draft): void {
-  if (!healthcheck) return;
+function healthCheck(plan: Plan, { spec: { healthcheck }, path, out, isJob }: Draft): void {
+  if (!healthcheck) {
+    // The image may have one. A job never passes that of the server whose image it shares.
+    out['healthcheck'] = isJob ? { disable: true } : { start_period: '5m' };
+    return plan.gather('image-health-check', [], String(path[1]));
+  }
   const at = [...path, 'healthcheck'];
   const { test, disable, ...timing } = healthcheck;
   if (disable || test?.[0] === 'NONE') out['healthcheck'] = { disable: true };

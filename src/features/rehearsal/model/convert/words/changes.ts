@@ -21,5 +21,5 @@ export const needAttention: ReadonlySet<ChangeKind> = new Set([
   ] as const),
   ...(['renamed-variable', 'resolved-path', 'unenforced', 'partner', 'missing-secret', 'selinux'] as const),
   ...(['own-layer', 'all-pinned', 'mounted-code', 'docker-socket', 'traefik-port', 'random-port'] as const),
-  ...(['published-port', 'job'] as const),
+  ...(['published-port', 'job', 'volumes-from'] as const),
 ] as const);

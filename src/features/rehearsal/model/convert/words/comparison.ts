@@ -2,8 +2,8 @@ import { text } from '../../../../../i18n/text.ts';
 
 export const comparisonWords = {
   same: text(
-    '에뮬레이터에서 대역 이미지로 양쪽을 실행해 비교했어요. 직접 고른 것 말고는 컨테이너가 받는 것이 같고, 마운트에 쓴 파일과 라우트도 그대로예요.',
-    'Both were run in the emulator with stand-in images. Apart from your choices, each container gets the same, and keeps its files and routes.',
+    '에뮬레이터에서 대역 이미지로 양쪽을 실행해 비교했어요. 직접 고른 것 말고는 컨테이너가 받는 것이 같고, 마운트에 쓴 파일과 라우트도 그대로예요. 실제 이미지에 달린 것은 DEPLOY.md가 옮기기 전에 확인해요.',
+    'Both were run in the emulator with stand-in images. Apart from your choices, each container gets the same, and keeps its files and routes. DEPLOY.md asks your real containers about the rest.',
   ),
   incomplete: text(
     '비교하지 못했어요. 에뮬레이터의 Compose에서 이 프로젝트가 시작되지 않아요: {message}',

@@ -105,8 +105,8 @@ export const dataWords = {
   'volumes-from': {
     what: text('volumes_from의 마운트를 직접 적었어요.', 'The mounts of volumes_from are written out.'),
     why: text(
-      '스택에는 이 키가 없어요. 이미지가 VOLUME으로만 선언한 폴더가 빠져 있다면 두 서비스에 직접 추가하세요.',
-      'A stack has no such key. If a folder that only the image declares with VOLUME is missing, add a volume for it to both services.',
+      '스택에는 이 키가 없어요. 이미지가 VOLUME으로만 선언한 폴더가 빠져 있다면 두 서비스에 직접 추가하세요. acme-companion처럼 이 키로 상대 컨테이너를 찾는 프로그램에는 라벨 같은 다른 방법으로 알려 줘야 해요.',
+      'A stack has no such key. If a folder that only the image declares with VOLUME is missing, add a volume for it to both services. A program that finds the other container by this key, as acme-companion does, needs another way, such as a label.',
     ),
     lesson: 'volumes#mount',
   },

@@ -9,6 +9,17 @@ export const lifecycleWords = {
     ),
     lesson: 'health-checks#falls-ill',
   },
+  'image-health-check': {
+    what: text(
+      '이미지에 헬스 체크가 들어 있을 경우에 대비했어요: {names}',
+      'Allows for a health check in the image of {names}.',
+    ),
+    why: text(
+      'Compose와 달리 Swarm은 헬스 체크에 실패한 컨테이너를 종료시켜요. 그래서 서버에는 시작할 시간을 5분 주고, 잡에서는 헬스 체크를 껐어요.',
+      'Unlike Compose, Swarm kills a container that fails one. So a server gets five minutes to start, and a job has it turned off.',
+    ),
+    lesson: 'health-checks#falls-ill',
+  },
   'depends-on': {
     what: text('더는 기다리지 않고 바로 시작해요: {names}', 'No longer waits for {names}.'),
     why: text(

@@ -44,6 +44,17 @@ export const networkWords = {
     why: text('브리지 네트워크는 서버 한 대 안에서만 통해요.', 'A bridge network only works within one server.'),
     lesson: 'overlay-networks#create',
   },
+  'own-subnet': {
+    what: text(
+      '네트워크의 서브넷 때문에 지금 서버에 고정했어요: {names}',
+      "Pinned because of a network's subnet: {names}.",
+    ),
+    why: text(
+      '다른 노드에서는 Docker의 브리지가 그 대역을 이미 쓰고 있을 수 있어요. 앱이 그 주소에 의존하지 않는다면 subnet을 지우고 다시 변환하세요.',
+      "On another node, Docker's own bridges may already use that range. If the app doesn't rely on it, remove the subnet and convert again.",
+    ),
+    lesson: 'overlay-networks#create',
+  },
   'external-network': {
     what: text('네트워크 {name|을/를} 다른 앱과 함께 써요.', 'The network {name} is shared with other apps.'),
     why: text(

@@ -23,8 +23,8 @@ export const stepWords = {
     '{name} is unhealthy. Compose lets it run, but Swarm would keep killing it, so fix the app or its health check first.',
   ),
   narrowPorts: text(
-    '{name} 컨테이너가 공개한 포트({ports})를 자기 IP에서만 받아요. 스웜에서는 요청이 다른 IP로 들어오니, 앱이 0.0.0.0에서 받도록 설정해서 다시 띄운 뒤 다시 변환하세요.',
-    '{name} only listens on its own address for a published port ({ports}). On a swarm, requests arrive at another one. Have the app listen on 0.0.0.0, restart it, and convert again.',
+    '{name} 컨테이너가 일부 포트({ports})를 자기 IP에서만 받는데, 스웜에서는 그 주소가 달라져요. 앱이 0.0.0.0에서 받도록 설정하세요. 공개하지 않은 포트라면 서비스에 "hostname: {service}" 한 줄을 넣어도 돼요. 앱을 다시 띄운 뒤 다시 변환하세요.',
+    '{name} only listens on its own address for a port ({ports}), and a task has other addresses. Have the app listen on 0.0.0.0 or, unless the port is published, give the service "hostname: {service}". Then restart it, and convert again.',
   ),
   notInStack: text(
     '{name} 컨테이너가 실행 중인데 스택에는 {service} 서비스가 없어요. 그 서비스의 파일이나 프로필을 넣어 다시 변환하거나, 컨테이너를 멈추세요.',

@@ -21,14 +21,17 @@ digest() {
   if [ -n "$value" ]; then echo "export $1=@$value"; else say ${said('noDigest')}; fi
 }
 
-# The published ports on which a container only listens at its own address. A task's requests arrive at another one.
+# The ports on which a container only listens at its own address. A task's published ones are reached at another, and
+# its service's name leads to a virtual IP, unless it's the host name too.
 narrow_ports() {
-  local published
-  published=$(of "$1" '{{if .State.Running}}{{range $port, $_ := .HostConfig.PortBindings}} {{$port}}{{end}}{{end}}')
-  [ -n "$published" ] || return 0
-  old run --rm --log-driver none --network "container:$1" alpine netstat -ltn | awk -v published="$published " '
+  local published is_named=0
+  [ "$(of "$1" '{{.State.Running}}')" != false ] || return 0
+  [ "$(of "$1" '{{.HostConfig.NetworkMode}}')" != host ] || return 0
+  [ "$(of "$1" '{{.Config.Hostname}}')" != "$2" ] || is_named=1
+  published=$(of "$1" '{{range $port, $_ := .HostConfig.PortBindings}} {{$port}}{{end}}')
+  old run --rm --log-driver none --network "container:$1" alpine netstat -ltn | awk -v published="$published " -v is_named=$is_named '
     { port = $4; sub(/.*:/, "", port) }
-    !index(published, " " port "/tcp ") || $4 ~ /^(127\\.|::1:|::ffff:127\\.)/ { next }
+    $1 !~ /^tcp/ || (is_named && !index(published, " " port "/tcp ")) || $4 ~ /^(127\\.|::1:|::ffff:127\\.)/ { next }
     { if ($4 ~ /^(0\\.0\\.0\\.0|::):/) open[port]; else narrow[port] }
     END { for (port in narrow) if (!(port in open)) print port }' | xargs
 }
@@ -44,7 +47,7 @@ check_container() {
     problem ${said('unhealthy')}
   fi
   if among "$service" "\${services[@]}"; then
-    ports=$(narrow_ports "$id")
+    ports=$(narrow_ports "$id" "$service")
     [ -z "$ports" ] || problem ${said('narrowPorts')}
   fi
   files=$(own_files "$id")
