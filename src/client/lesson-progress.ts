@@ -101,6 +101,10 @@ export class LessonProgress {
     this.#update((progress) => withStep(progress, step, wasShown ? 'shown' : state));
   }
 
+  recordFault(step: string, fault: string): void {
+    this.#update((progress) => ({ ...progress, faults: { ...progress.faults, [step]: fault } }));
+  }
+
   /** Remembers the step at which the lesson opens next time. */
   recordPlace(step: string): void {
     if (this.#lesson.steps.length > 1) this.#update((progress) => ({ ...progress, at: step }));

@@ -4,6 +4,7 @@ import type { ScriptLine, View } from '../lab/index.ts';
 import type { Polling } from '../lessons/checks/predicate.ts';
 import { rightAnswer } from '../lessons/model/answers.ts';
 import { drillOf } from '../lessons/model/drills.ts';
+import { faultsIn, withFaults } from '../lessons/model/faults.ts';
 import { stepFor } from '../lessons/model/revisions.ts';
 import type { Question } from '../lessons/model/question.ts';
 import type { Lesson, Step } from '../lessons/model/schema.ts';
@@ -68,6 +69,8 @@ export class LessonRunner {
   readonly drills: DrillRunner;
   /** The number of steps that a teacher has opened; undefined if all are open. */
   readonly openSteps = signal<number | undefined>(undefined);
+  /** Gives each step that begins from now on its nth fault, counted from 1 and round again, instead of drawing one. */
+  faultNumber: number | undefined;
   /** Set when the learner's cluster was replaced to reach a step. It is then the newest of the earlier labs. */
   readonly rebuild = signal<Rebuild | undefined>(undefined);
   /** A command of an earlier step without checks, which the lab's step may rely on. */
@@ -87,8 +90,8 @@ export class LessonRunner {
   /** @param timeline without it, skipped commands go unnoticed */
   constructor(lab: LabController, lesson: Lesson, store: ProgressStore, first: FirstStep, timeline?: Timeline) {
     this.#timeline = timeline;
-    this.#lesson = signal(lesson);
     this.progress = new LessonProgress(lesson, store);
+    this.#lesson = signal(withFaults(lesson, this.progress.current.faults));
     this.#lab = lab;
     this.drills = new DrillRunner(lab);
     this.#shownStep = signal(first.id);
@@ -96,6 +99,7 @@ export class LessonRunner {
     lab.eachRun((run) => this.#follow(run));
   }
 
+  /** Its steps have the faults that were drawn for them. */
   get lesson(): Lesson {
     return this.#lesson.value;
   }
@@ -135,6 +139,7 @@ export class LessonRunner {
     // Answers and the running step refer to the checks by identity.
     const { steps } = this.lesson;
     this.#lesson.value = { ...lesson, steps: lesson.steps.map((step, i) => ({ ...step, checks: steps[i]!.checks })) };
+    this.#useFaults({ ...this.progress.current.faults, ...faultsIn(this.#lab.lines) });
   }
 
   /** Whether a saved lab is continued. A link to a step that it never reached gets a new lab instead. */
@@ -149,6 +154,7 @@ export class LessonRunner {
    * @param ownSetup replaces the lesson's, unless steps are skipped, whose solutions may rely on the original
    */
   setUp(view: View, ownSetup?: Lesson['setup']): Walkthrough<View> {
+    this.#drawFault();
     const isOwn = ownSetup && this.indexOf(this.shownStep) === 0;
     return walkthroughTo(isOwn ? { ...this.lesson, setup: ownSetup } : this.lesson, this.shownStep, view);
   }
@@ -240,6 +246,7 @@ export class LessonRunner {
       this.#show(stepOf(replayed[lastMark]!)!.id);
     // Only the step in which a replay ends ever has results, so the earlier ones needn't begin.
     run.on('line', (line) => {
+      if (line.input.type === 'mark') this.#useFaults(faultsIn([line]));
       if (run.lines.length <= lastMark) return;
       for (const polling of this.#pollings()) polling.noteInput(line.input);
       this.#readMark(run, line);
@@ -389,11 +396,27 @@ export class LessonRunner {
     const isSolved = this.#attempt !== undefined && (this.#attempt.isSolved || this.#attempt.tracker.standing.met);
     if (!isReady || !isSolved || shown > reached + 1) return this.#rebuild('skipped');
     batch(() => (this.#results.value = this.rebuild.value = undefined));
+    this.#drawFault();
     const step = this.lesson.steps[shown]!;
     this.#lab.prepare(
       (view) => begin(this.lesson, step, view),
       () => this.#rebuild('conflict'),
     );
+  }
+
+  /** Gives the shown step a fault. It keeps the one that it had before, so that starting over doesn't change the task. */
+  #drawFault(): void {
+    const { id, faults } = this.lesson.steps[this.indexOf(this.shownStep)] ?? {};
+    if (id === undefined || !faults) return;
+    const earlier = faults.findIndex(({ fault }) => fault === this.progress.current.faults?.[id]) + 1;
+    const number = this.faultNumber ?? (earlier || 1 + Math.floor(Math.random() * faults.length));
+    const { fault } = faults[(number - 1) % faults.length]!;
+    this.progress.recordFault(id, fault);
+    this.#useFaults({ [id]: fault });
+  }
+
+  #useFaults(faults: Readonly<Record<string, string>>): void {
+    this.#lesson.value = withFaults(this.#lesson.peek(), faults);
   }
 
   #rebuild(reason: Rebuild): void {

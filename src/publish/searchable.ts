@@ -9,7 +9,7 @@ const blocks = new Set(
 );
 /** Headings, controls, questions with wrong explanations, and text that is the same in every step. */
 const unsearched =
-  '[popover], nav, h1, button, form, footer, figcaption, .prose_eyebrow, .step-bars_steps, .prose_kind, .goal_goal header, .lesson-text_recap > h2, .explain_explain > .box_box, .card_experiment-start, :is(.card_experiment-card, .card_experiment-figure) .card_still, .recall_recall :is(.recall_show, .recall_does code)';
+  '[popover], nav, h1, button, form, footer, figcaption, .prose_eyebrow, .step-bars_steps, .prose_kind, .goal_goal header, .lesson-text_recap > h2, .explain_explain > .box_box, .card_experiment-start, :is(.card_experiment-card, .card_experiment-figure) .card_still, .blanks_form, .blanks_whole > summary, .recall_recall :is(.recall_show, .recall_does code)';
 
 const overviews = ['lesson-text_introduction', 'lesson-text_recap'];
 

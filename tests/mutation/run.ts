@@ -5,6 +5,7 @@
 import { course } from '../../src/course/built-in.ts';
 import { finish } from '../../src/course/prove/prove.ts';
 import { asLesson } from '../../src/lessons/model/challenge.ts';
+import { withOtherFaults } from '../../src/lessons/model/faults.ts';
 import { StepLabs } from '../../src/lessons/run/checkpoints.ts';
 import { kinds, titleOf, type Mutant } from './mutants.ts';
 import { survivorsOf } from './survivors.ts';
@@ -25,9 +26,13 @@ if (unknown !== undefined) {
 }
 
 const total = { tried: [] as Mutant[], passed: [] as Mutant[] };
-for (const lesson of all) {
+const subjects = all.flatMap((lesson) => [
+  { lesson, steps: lesson.steps },
+  ...withOtherFaults(lesson).map((each) => ({ lesson: each.lesson, steps: [each.step] })),
+]);
+for (const { lesson, steps } of subjects) {
   const labs = new StepLabs(lesson, 'proof');
-  for (const step of lesson.steps) {
+  for (const step of steps) {
     const name = `${lesson.id}#${step.id}`;
     // Each mutant of a project costs all of its drills, so projects have to be named.
     const isWanted = names.length === 0 ? !lesson.project : names.includes(lesson.id) || names.includes(name);
@@ -35,7 +40,7 @@ for (const lesson of all) {
     const { tried, survivors } = await finish(survivorsOf(lesson, step, labs, wantedKinds));
     total.tried.push(...tried);
     total.passed.push(...survivors);
-    console.log(`${name}: ${survivors.length} of ${tried.length} mutants pass`);
+    console.log(`${[name, step.fault ?? []].flat().join('/')}: ${survivors.length} of ${tried.length} mutants pass`);
     if (survivors.length === 0) continue;
     console.log(`  Goal: ${step.goal.en}`);
     for (const [i, action] of step.solution.entries()) console.log(`  ${i + 1}. ${titleOf(lesson, action)}`);

@@ -7,6 +7,8 @@ export interface MarkdownBlock extends BlockSource {
   readonly start: number;
   /** The number of the line on which its node in the syntax tree begins. */
   readonly nodeLine: number;
+  /** Whether a lesson has marked it with `blanks`. */
+  readonly hasBlanks: boolean;
   /** Only for a `<pre>`. With markup inside, its lines may not be those of the file. */
   readonly html?: 'text' | 'markup' | undefined;
 }
@@ -72,6 +74,7 @@ export function findBlocks(root: Root, lines: readonly string[]): MarkdownPage {
         nodeLine: start.line,
         start: first,
         html,
+        hasBlanks: /(?<!\S)blanks(?!\S)/.test(node.meta ?? ''),
         text: node.value,
         lead,
         options: `${inherited} ${options} ${info.options}`.trim(),

@@ -1,5 +1,6 @@
 import type { Input, LabPort, Script } from '../../lab/index.ts';
 import { asCommand } from '../../lessons/model/actions.ts';
+import { faultsIn, withFaults } from '../../lessons/model/faults.ts';
 import { stepBegunAt } from '../../lessons/model/step-versions.ts';
 import { allRevisions, gradedStep } from '../../lessons/model/revisions.ts';
 import type { Action, Lesson, Step } from '../../lessons/model/schema.ts';
@@ -57,7 +58,9 @@ export async function isSolvedBySetup(lesson: Lesson, step: Step, lab: SharedLab
   // The answers stay in the script below, so they alone would solve a step that only had questions.
   const needsWork =
     step.solution.some(needsInput) && stepBegunAt(lesson, lines, start)?.checks.some(({ question }) => !question);
-  if (!needsWork || hasOriginalSetup(lesson, step, { header, lines: before })) return false;
+  const played = withFaults(lesson, faultsIn(before));
+  const playedStep = played.steps[lesson.steps.indexOf(step)]!;
+  if (!needsWork || hasOriginalSetup(played, playedStep, { header, lines: before })) return false;
   const unattended = [...before, ...lines.slice(start).filter((line) => !isByLearner(line))];
   const { solved } = await checkScript(lesson, { ...lab, script: { header, lines: unattended } }, port, [step.id]);
   return solved.includes(step.id);

@@ -57,6 +57,12 @@ const output = z.strictObject({
   columns: z.array(z.string()).optional().describe('For a table, the columns to show.'),
 });
 
+export const fault = z.strictObject({
+  setup: actions("Performed after the step's own `setup`."),
+  solution: actions("Repairs this fault. It mustn't repair the others."),
+  found: z.string().min(1).optional().describe("Takes the place of the step's `found`."),
+});
+
 const step = z.strictObject({
   was: identifier.optional().describe('The ID of a removed step whose links should lead here.'),
   own: z.boolean().optional().describe('The learner works out the commands, so the text shows none.'),
@@ -70,6 +76,11 @@ const step = z.strictObject({
     .max(5)
     .optional()
     .describe('Other names and numbers for its [review task](#review-tasks), such as `{ shop: forum, 8000: 9000 }`.'),
+  faults: z
+    .record(identifier, fault)
+    .refine((all) => Object.keys(all).length >= 2 && Object.keys(all).length <= 6, 'must have 2 to 6 faults.')
+    .optional()
+    .describe('[What may be wrong](#faults-that-vary), by ID. Each learner gets one.'),
   unaided: z.boolean().optional().describe('Turns off hints, Why?, and the advice after a failed command.'),
   diagram: z
     .enum(diagramNames)

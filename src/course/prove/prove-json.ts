@@ -1,6 +1,7 @@
 import { readExercise } from '../../lessons/formats/exercise/index.ts';
 import { lineOfMistake, lineOfProblem } from '../../lessons/formats/exercise/lines.ts';
 import { prove, type Problem } from '../../lessons/formats/exercise/prove.ts';
+import { proveFaults } from '../../lessons/formats/exercise/prove-faults.ts';
 import { markdownFindings } from '../../lessons/formats/exercise/markdown-findings.ts';
 import { mistakeLine } from '../../validation/mistake.ts';
 import { finish } from './prove.ts';
@@ -34,8 +35,15 @@ export async function proveJson(json: string): Promise<JsonProof> {
     message: `${problem.place}: ${problem.what.en}`,
   });
   const { mistakes, warnings } = markdownFindings(exercise);
+  const problems = await finish(prove(exercise));
+  const ofFaults = (problems.length > 0 ? [] : await finish(proveFaults(exercise.lesson))).map(
+    ({ lesson, step, what }) => ({
+      place: `steps[${lesson.steps.indexOf(step)}].faults.${step.fault!}`,
+      what,
+    }),
+  );
   return {
-    mistakes: [...mistakes, ...(await finish(prove(exercise)))].map(findingOf),
+    mistakes: [...mistakes, ...problems, ...ofFaults].map(findingOf),
     warnings: warnings.map(findingOf),
     steps: exercise.lesson.steps.map(({ id }) => id),
   };

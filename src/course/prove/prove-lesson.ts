@@ -1,4 +1,5 @@
 import type { ExperimentSpec } from '../../lessons/experiments/types.ts';
+import { withFault, withFaults } from '../../lessons/model/faults.ts';
 import type { Lesson, Step } from '../../lessons/model/schema.ts';
 import { startOf } from '../../lessons/model/starts.ts';
 import { StepLabs } from '../../lessons/run/checkpoints.ts';
@@ -24,7 +25,7 @@ export interface Proof {
 /** A piece of a lesson's proof. It's plain data, so that another thread can prove it. `step` is an index. */
 export type Part =
   | { readonly is: 'solutions' }
-  | { readonly is: 'test'; readonly step: number; readonly test: Test }
+  | { readonly is: 'test'; readonly step: number; readonly fault: string | undefined; readonly test: Test }
   | { readonly is: 'blocks'; readonly step: number }
   | { readonly is: 'variants' }
   | { readonly is: 'experiment'; readonly spec: ExperimentSpec };
@@ -36,7 +37,12 @@ export const stagesOf = ({ steps }: Lesson, experiments: readonly ExperimentSpec
   [{ is: 'solutions' }],
   [
     ...steps.flatMap((each, step): Part[] => [
-      ...testsOf(each).map((test): Part => ({ is: 'test', step, test })),
+      ...(each.faults ?? [each]).flatMap(({ fault }) =>
+        testsOf(withFault(each, fault))
+          // The text shows the outputs of the first fault.
+          .filter(({ list }) => list !== 'outputs' || fault === each.fault)
+          .map((test): Part => ({ is: 'test', step, fault, test })),
+      ),
       { is: 'blocks', step },
     ]),
     { is: 'variants' },
@@ -89,10 +95,18 @@ export function partProver(lesson: Lesson, folder: Folder): ProvePart {
         case 'solutions':
           await proveSolutions(lesson, folder);
           break;
-        case 'test':
-          for (const failure of await finish(runTest(lesson, lesson.steps[part.step]!, part.test, labs)))
-            report(...placeOf(failure, lesson, lesson.steps[part.step]!), failure.message);
+        case 'test': {
+          const varied = withFaults(
+            lesson,
+            part.fault === undefined ? {} : { [lesson.steps[part.step]!.id]: part.fault },
+          );
+          const step = varied.steps[part.step]!;
+          for (const failure of await finish(
+            runTest(varied, step, part.test, varied === lesson ? labs : new StepLabs(varied, 'proof')),
+          ))
+            report(...placeOf(failure, lesson, step), failure.message);
           break;
+        }
         case 'blocks':
           for (const { block, message, isMistake } of await finish(tryBlocks(lesson, lesson.steps[part.step]!, labs)))
             (isMistake ? mistakes : warnings).add({ file: folder.pathOf(block.file), line: block.line, message });
@@ -113,7 +127,7 @@ export function partProver(lesson: Lesson, folder: Folder): ProvePart {
 
 function placeOf({ list, key }: Failure, { kind }: Lesson, step: Step): [file: string, Path] {
   if (list === 'outputs') return ['lab.yaml', ['steps', step.id, list, key]];
-  if (kind !== 'challenge') return ['tests.yaml', [step.id, list, key]];
+  if (kind !== 'challenge') return ['tests.yaml', [[step.id, step.fault ?? []].flat().join('/'), list, key]];
   if (list === 'alternatives') return ['lab.yaml', ['solutions']];
   if (list === 'nearMisses') return ['tests.yaml', [list, key]];
   // A challenge's claims are its symptoms, followed by those about a healthy swarm.

@@ -1,6 +1,7 @@
 import { restartsHost, runsUntilStopped } from '../../blocks/commands.ts';
 import { advanceTo } from '../../lab/index.ts';
 import { prove, solvedBefore, type Problem } from '../../lessons/formats/exercise/prove.ts';
+import { proveFaults } from '../../lessons/formats/exercise/prove-faults.ts';
 import { endless, type LabWork } from '../../lessons/run/local-lab.ts';
 import { reviewTasks } from '../../lessons/model/review-task.ts';
 import type { Lesson, ShownBlock, Step } from '../../lessons/model/schema.ts';
@@ -38,9 +39,12 @@ export async function proveSolutions(lesson: Lesson, folder: Folder): Promise<vo
   mistakes.throwIfAny();
 }
 
-/** The problems of the variants of a lesson's steps. */
+/** The problems of the faults and the variants of a lesson's steps. */
 export async function proveVariants(lesson: Lesson): Promise<{ path: Path; message: string }[]> {
-  const problems = [];
+  const problems = (await finish(proveFaults(lesson))).map(({ step, ...problem }): { path: Path; message: string } => ({
+    path: ['steps', step.id, 'faults', step.fault!],
+    message: `With the fault "${step.fault!}", ${explain(problem, problem.lesson).message}`,
+  }));
   for (const step of lesson.steps.filter(({ variants }) => variants))
     for (const [i, task] of reviewTasks(lesson, step).entries()) {
       // The variant's own ID is ours, so the author wouldn't know it.
@@ -74,7 +78,7 @@ function explain({ place, what, taskError }: Problem, { steps, setup, kind }: Le
   if (!step || kind === 'challenge')
     return { path: [list === 'solution' ? 'solutions' : list], message: `${subject}: ${reason}`, command };
   return {
-    path: ['steps', step.id, list],
+    path: ['steps', step.id, ...(step.fault !== undefined && list !== 'checks' ? ['faults', step.fault] : []), list],
     message: `${stepName ?? `step "${step.id}"`}, ${subject}: ${reason}`,
     command,
     step,

@@ -20,22 +20,29 @@ export function withTests(
   const steps = lesson.steps.map((step, i) => ({ ...step, blocks: sources[i]!.blocks }));
   const file = TestFile.open(folder, startOf(lesson.start), builder);
   const tested = file?.read(lessonTests, (tests) => {
-    const ids = steps.map(({ id }) => id);
+    const ids = steps.flatMap(({ id, faults }) => faults?.map(({ fault }) => `${id}/${fault}`) ?? id);
     for (const id of Object.keys(tests).filter((each) => !ids.includes(each)))
-      file.report([id], `There is no step "${id}". ${suggest(id, ids)}`);
+      file.report(
+        [id],
+        ids.some((each) => each.startsWith(`${id}/`))
+          ? `Tests belong to one of this step's faults. Write "${id}/FAULT".`
+          : `There is no step "${id}". ${suggest(id, ids)}`,
+      );
     return steps.map((step, i): Step => {
-      const { id, checks } = step;
-      const { alternatives, nearMisses, expects } = tests[id] ?? {};
-      return {
-        ...step,
-        ...(alternatives && {
-          alternatives: alternatives.map((each, n) => file.actions([id, 'alternatives', n], each)),
-        }),
-        ...(nearMisses && {
-          nearMisses: file.nearMisses([id, 'nearMisses'], nearMisses, checks, sources[i]!.checksById),
-        }),
-        ...(expects && { expects: file.claims([id, 'expects'], expects) }),
+      const testsAt = (key: string): Pick<Step, 'alternatives' | 'nearMisses' | 'expects'> => {
+        const { alternatives, nearMisses, expects } = tests[key] ?? {};
+        return {
+          ...(alternatives && {
+            alternatives: alternatives.map((each, n) => file.actions([key, 'alternatives', n], each)),
+          }),
+          ...(nearMisses && {
+            nearMisses: file.nearMisses([key, 'nearMisses'], nearMisses, step.checks, sources[i]!.checksById),
+          }),
+          ...(expects && { expects: file.claims([key, 'expects'], expects) }),
+        };
       };
+      const faults = step.faults?.map((each) => ({ ...each, ...testsAt(`${step.id}/${each.fault}`) }));
+      return { ...step, ...(faults ? { ...faults[0], faults } : testsAt(step.id)) };
     });
   });
   return { ...lesson, steps: tested ?? steps };

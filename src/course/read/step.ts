@@ -10,6 +10,7 @@ import type { LabFile } from '../lab/lab-file.ts';
 import type { StepEntry } from '../lab/schemas.ts';
 import { captionBlocks, mergeCaptions } from './captions.ts';
 import { areSameCommands, reportDifference, warnAboutLogins } from './command-mistakes.ts';
+import { readFaults } from './faults.ts';
 import { inLearnersShell, missingRun, shellSetup, solutionOf, type ShownStep } from './shown-commands.ts';
 import type { StepText } from '../text/lesson-text.ts';
 import type { MdxFile } from '../text/mdx-file.ts';
@@ -88,6 +89,7 @@ export function mergeStep(
   // In MDX, published solutions rely on each command starting in /root.
   const given = written && files.en.isMarkdown ? inLearnersShell(written, shown.en, context.hosts[0]!) : written;
   const hint = optionalText(texts, ({ hints }) => hints[0]);
+  const faults = readFaults(texts, entry, setup, context);
   const formerChecks = context.formerChecks.get(id);
   const data: StepData = {
     id,
@@ -107,9 +109,10 @@ export function mergeStep(
     checks: checks.map(({ call }) => context.withPrelude(call)),
     ...(formerChecks && { formerChecks }),
     hint: hint ?? defaultHint,
-    ...(!hint && { hasNoOwnHint: true }),
+    ...(!hint && !faults && { hasNoOwnHint: true }),
     ...(secondHint && { secondHint }),
     solution: given ?? shownSolution(texts, shown, hasChecks, context),
+    ...faults,
     ...(Object.keys(predictions).length > 0 && { predictions }),
     ...(entry.outputs && { outputs }),
   };

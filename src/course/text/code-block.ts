@@ -11,7 +11,7 @@ import { suggest } from '../../text/nearest.ts';
 import { highlight } from './highlight.ts';
 import type { MdxFile } from './mdx-file.ts';
 
-const optionNames = ['run', 'host', 'file', 'fails', 'new'];
+const optionNames = ['run', 'host', 'file', 'fails', 'new', 'blanks', 'choose-host'];
 
 export function listing(text: string, language?: string | null): ListingNode {
   const tokens = highlight(text, language ?? '');

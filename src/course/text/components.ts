@@ -15,7 +15,6 @@ const topLevel = 'outside any other tag';
 const directlyInStep = 'directly inside a <Step>';
 const inStep = 'inside a <Step>';
 const inExperiment = 'inside an <Experiment>';
-const inQuestion = 'inside a <Predict> or <Question>';
 
 /** The tags of a lesson's text. The parser reads them by this table, and `scripts/generate/lessons-doc.ts` documents it. */
 export const components = {
@@ -30,9 +29,14 @@ export const components = {
     description: 'What the learner has to achieve. In MDX, every step with checks needs one.',
   },
   Hint: {
-    place: `${directlyInStep} or <Question>`,
+    place: `${directlyInStep}, <Fault> or <Question>`,
     description:
       'A hint, up to two per step. The second defaults to the solution with blanks. After both, the page offers the solution. In a question, it says where to look after a wrong answer.',
+  },
+  Fault: {
+    place: directlyInStep,
+    required: ['id'],
+    description: "The <Hint> and the <Why> for one of the step's [faults](lessons.md#faults-that-vary).",
   },
   Predict: {
     place: inStep,
@@ -62,7 +66,10 @@ export const components = {
     place: 'inside an <Option> of an <Explain>',
     description: 'What you would say to someone who chose that answer. Every option needs one.',
   },
-  Why: { place: inQuestion, description: 'Explains the answer. Every question needs one.' },
+  Why: {
+    place: 'inside a <Predict>, <Question> or <Fault>',
+    description: 'Explains the answer, or the cause. Every question and fault needs one.',
+  },
   Check: {
     place: directlyInStep,
     required: ['id'],
@@ -109,9 +116,7 @@ export const components = {
   Usage: {
     place: topLevel,
     required: ['command'],
-    optional: ['ask'],
-    description:
-      'Describes a command for the cheat sheet. Write placeholders in capitals. `ask` is how a later step asks for it: `Scale {SERVICE} to {N}.`',
+    description: 'Describes a command for the cheat sheet. Write placeholders in capitals.',
   },
   Review: {
     place: topLevel,

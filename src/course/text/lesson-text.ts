@@ -9,6 +9,7 @@ import { withSteps } from '../markdown/headings.ts';
 import { labBlockKind } from '../markdown/lab-blocks.ts';
 import { sentenceOf } from '../files/flaws.ts';
 import { languageOf } from '../files/names.ts';
+import { readWithBlanks } from './blanks.ts';
 import { listing, readCodeBlock } from './code-block.ts';
 import { components } from './components.ts';
 import { isInstruction, readExplain, withExplanations } from './explain.ts';
@@ -27,6 +28,14 @@ interface CaptionText {
   readonly text: string;
 }
 
+/** A `<Fault>` in one language. */
+interface FaultText {
+  readonly id: string;
+  readonly tag: Component;
+  readonly hints: readonly string[];
+  readonly cause: string;
+}
+
 /** A `<Step>` in one language. */
 export interface StepText {
   readonly id: string;
@@ -36,6 +45,7 @@ export interface StepText {
   readonly hints: readonly string[];
   /** What the code blocks in its hints contain. */
   readonly hintNodes: readonly DocumentNode[];
+  readonly faults: ReadonlyMap<string, FaultText>;
   readonly predictions: ReadonlyMap<string, QuestionText>;
   readonly questions: ReadonlyMap<string, QuestionText>;
   readonly checks: ReadonlyMap<string, CheckText>;
@@ -118,7 +128,7 @@ function structureOf(file: MdxFile, { start, stepIds }: TextOptions): Structure 
 }
 
 export function readLessonText(file: MdxFile, options: TextOptions): LessonText {
-  const { title, description, minutes, keywords, content, ...readers } = structureOf(file, options);
+  const { title, description, minutes, keywords, content, code } = structureOf(file, options);
   const tags = new Tags(file, content);
   const experiments = new Map<string, ExperimentText>();
   const readExperiment = (tag: Component): DocumentNode | undefined => {
@@ -128,7 +138,7 @@ export function readLessonText(file: MdxFile, options: TextOptions): LessonText 
     return text.node;
   };
   const hooks: ProseHooks = {
-    ...readers,
+    code: (block) => readWithBlanks(file, block, code),
     hosts: options.start?.hosts,
     tag: (tag) => (tag.name === 'Experiment' ? readExperiment(tag) : undefined),
   };
@@ -136,10 +146,7 @@ export function readLessonText(file: MdxFile, options: TextOptions): LessonText 
   const [teacherNotes] = tags.takeTexts('TeacherNotes');
   const [review] = tags.take('Review', 1).map((tag) => readReview(file, tag));
   const recap = tags.take('Recap', 1).flatMap((tag) => prose.read(blocksOf(tag)));
-  const usages = tags.take('Usage').map((tag) => ({
-    ...file.attributes(tag, components.Usage),
-    meaning: plainText(file, blocksOf(tag)),
-  }));
+  const usages = tags.take('Usage').map((tag) => readUsage(file, tag));
   const firstStep = tags.rest.findIndex((node) => isComponent(node) && node.name === 'Step');
   const steps = byId(file, tags.take('Step'), (tag) => readStep(file, tag, hooks));
   if (file.isMarkdown && steps.size > maxSteps)
@@ -160,6 +167,16 @@ export function readLessonText(file: MdxFile, options: TextOptions): LessonText 
   return { file, title, minutes, steps, experiments, teacherNotes, review, document };
 }
 
+function readUsage(file: MdxFile, tag: Component): LessonDocument['usages'][number] {
+  const { command, ask } = file.attributes(tag, { ...components.Usage, optional: ['ask'] });
+  if (ask !== undefined)
+    file.report(
+      tag,
+      'Remove "ask". To have learners recall a command, make it a blank where it is used: "sh run blanks".',
+    );
+  return { command, meaning: plainText(file, blocksOf(tag)) };
+}
+
 function readReview(file: MdxFile, tag: Component): LessonText['review'] {
   const tags = new Tags(file, tag);
   const [answer] = tags.takeTexts('Answer');
@@ -171,6 +188,18 @@ function readCaption(file: MdxFile, tag: Component): CaptionText {
   const text = plainText(file, blocksOf(tag)).replaceAll('\n\n', ' ');
   if (text === '') file.report(tag, '<Caption> is empty.');
   return { id: file.attributes(tag, components.Caption).when, tag, text };
+}
+
+function readFault(file: MdxFile, tag: Component, sharedHints: number): FaultText {
+  const tags = new Tags(file, tag);
+  const hints = tags.takeTexts('Hint', 2, (_, blocks) => hintText(file, blocks));
+  const [cause = ''] = tags.takeTexts('Why');
+  if (sharedHints + hints.length > 2)
+    file.report(tag, "A fault's hints follow its step's, and there can be two in all.");
+  if (cause === '') file.report(tag, 'Add a <Why> to this <Fault>, which says what was wrong.');
+  if (tags.rest.length > 0)
+    file.report(tags.rest[0], 'A <Fault> only has <Hint> and <Why>. Its symptom belongs in the step.');
+  return { id: file.attributes(tag, components.Fault).id, tag, hints, cause };
 }
 
 function requireHosts(file: MdxFile, hosts: readonly string[]): void {
@@ -191,6 +220,7 @@ function readStep(file: MdxFile, tag: Component, common: ProseHooks): StepText {
     return nodes;
   };
   const hints = tags.takeTexts('Hint', 2, (_, blocks) => hintText(file, blocks, readHintCode));
+  const faults = byId(file, tags.take('Fault'), (each) => readFault(file, each, hints.length));
   const questions = byId(file, tags.take('Question'), (each) => readQuestion(file, each));
   const checks = byId(file, tags.take('Check'), (each) => readCheckText(file, each));
   const captions = byId(file, tags.take('Caption'), (each) => readCaption(file, each));
@@ -224,5 +254,19 @@ function readStep(file: MdxFile, tag: Component, common: ProseHooks): StepText {
     afterwards: withExplanations(prose.read(explanation)),
   };
   const predictions = byId(file, asked, (each) => readQuestion(file, each));
-  return { id, tag, title, goal, hints, hintNodes, predictions, questions, checks, captions, outputs, document };
+  return {
+    id,
+    tag,
+    title,
+    goal,
+    hints,
+    hintNodes,
+    faults,
+    predictions,
+    questions,
+    checks,
+    captions,
+    outputs,
+    document,
+  };
 }

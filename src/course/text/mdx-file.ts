@@ -9,6 +9,7 @@ import { quoteCallouts } from '../../blocks/markdown/callouts.ts';
 import { fencedLines } from '../../blocks/markdown/fences.ts';
 import { findBlocks, type MarkdownBlock } from '../../blocks/markdown/find-blocks.ts';
 import { parseMarkdown } from '../../blocks/markdown/parse.ts';
+import { filledIn } from '../../lessons/model/blanks.ts';
 import type { DocumentNode } from '../../lessons/model/document.ts';
 import { suggest } from '../../text/nearest.ts';
 import { hasFile } from '../files/folder.ts';
@@ -89,7 +90,9 @@ export class MdxFile {
     const lines = source.text.split('\n');
     const { root, blocks } = this.isMarkdown ? this.#parseMarkdown(lines) : { root: this.#parseMdx(lines) };
     this.labBlocks = this.isMarkdown ? labBlocksIn(root) : [];
-    this.markdownBlocks = blocks?.filter(({ nodeLine }) => !this.labBlocks.some(({ line }) => line === nodeLine));
+    this.markdownBlocks = blocks
+      ?.filter(({ nodeLine }) => !this.labBlocks.some(({ line }) => line === nodeLine))
+      .map((block) => (block.hasBlanks ? { ...block, text: filledIn(block.text) } : block));
     for (const node of this.holdsLab ? allOf(root).filter(lacksMark) : [])
       this.#noteSlip({ line: node.position!.start.line, message: unmarked });
     const frontMatter = takeFrontMatter(root);

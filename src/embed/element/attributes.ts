@@ -9,6 +9,7 @@ export const attributes = [
   'experiment',
   'incident',
   'step',
+  'fault',
   'text',
   'src',
   'exercise',

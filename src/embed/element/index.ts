@@ -130,7 +130,7 @@ class SwarmLab extends HTMLElement {
     this.#isOutdated = false;
     const lesson = this.getAttribute('incident') ? incidentFolder : this.getAttribute('lesson');
     const query: Record<string, string> = { expands: '1' };
-    for (const name of ['incident', 'step', 'text', 'view', 'diagram', 'focus', 'controls']) {
+    for (const name of ['incident', 'step', 'text', 'view', 'diagram', 'focus', 'controls', 'fault']) {
       const value = this.getAttribute(name);
       if (value) query[name] = value;
     }

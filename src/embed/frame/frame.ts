@@ -349,6 +349,7 @@ class Frame {
       diagram: diagramNames.find((name) => name === this.#query.get('diagram')?.trim().toLowerCase()),
       focus: focusFrom(this.#query.getAll('focus')),
       controls: this.#query.get('controls') !== '0',
+      fault: this.#query.get('fault'),
       lesson: swarmboxLesson,
       challenge: swarmboxChallenge && { content: swarmboxChallenge, guidePage: onSite(framePage.guide) },
       incident: swarmboxIncident,

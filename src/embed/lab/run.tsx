@@ -1,5 +1,6 @@
 import { options as preact, render } from 'preact';
 import { stepsIn } from '../../client/script.ts';
+import { faultNumberIn } from '../../lessons/model/faults.ts';
 import { stepFor } from '../../lessons/model/revisions.ts';
 import type { Exercise } from '../../lessons/formats/exercise/index.ts';
 import { headerFor } from '../../lessons/model/starts.ts';
@@ -153,6 +154,7 @@ function createPage({
   diagram,
   focus,
   controls,
+  fault = null,
   worker,
   startWorker,
 }: Prepared): LabPage {
@@ -160,7 +162,7 @@ function createPage({
   const wanted = stepsIn(recorded?.script.lines ?? []).at(-1) ?? step;
   const first = stepFor(lesson, wanted) ?? lesson.steps[0]!;
   const opening = { name: lesson.id, header, exercise: source, recorded: recorded && asSaved(recorded, header) };
-  return createFramedPage({
+  const page = createFramedPage({
     ...{ locale, diagram, focus, header, worker, startWorker },
     name: lesson.id,
     capabilities: { canUndo: controls, ...incident?.capabilities },
@@ -172,6 +174,8 @@ function createPage({
     isKept: memory !== undefined,
     ...storedIn(memory?.state ?? '', opening),
   });
+  page.lesson!.faultNumber = faultNumberIn(fault);
+  return page;
 }
 
 /** The embedding page may contain several frames, so the parts that are landmarks on the site become groups. */

@@ -35,6 +35,8 @@ export interface SwarmLabAttributes {
   height?: number | string | undefined;
   lang?: string | undefined;
   theme?: Exclude<Theme, 'auto'> | undefined;
+  /** Gives every reader the same fault of each step, counted from 1. */
+  fault?: number | string | undefined;
   controls?: '0' | '1' | undefined;
   start?: 'visible' | undefined;
   /** Keeps the reader's cluster and progress in the page's `localStorage`. */

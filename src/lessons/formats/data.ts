@@ -3,6 +3,7 @@ import type { Challenge } from '../model/challenge.ts';
 import type { CheckCall } from '../checks/call.ts';
 import { makeCheck } from '../checks/make.ts';
 import type { Predicate } from '../checks/predicate.ts';
+import type { FaultOf } from '../model/faults.ts';
 import type { Question } from '../model/question.ts';
 import type { Action, Caption, Lesson, OutputSource, RemovedStep, Step, Variant, Wait } from '../model/schema.ts';
 
@@ -34,7 +35,8 @@ type BuiltParts =
   | 'solution'
   | 'predictions'
   | 'outputs'
-  | 'variants';
+  | 'variants'
+  | 'faults';
 
 export interface StepData extends Omit<Step, BuiltParts | TestData> {
   readonly setup?: readonly ActionData[];
@@ -45,6 +47,7 @@ export interface StepData extends Omit<Step, BuiltParts | TestData> {
   readonly predictions?: Readonly<Record<string, QuestionData>>;
   readonly outputs?: Readonly<Record<string, OutputData>>;
   readonly variants?: readonly Variant<StepData>[];
+  readonly faults?: readonly FaultOf<ActionData>[];
 }
 
 export interface RemovedStepData extends Omit<RemovedStep, 'checks'> {
@@ -122,7 +125,18 @@ export class LessonBuilder {
     return makeCheck(call, this.#library);
   }
 
-  #step({ setup, checks, formerChecks, captions, solution, predictions, outputs, variants, ...rest }: StepData): Step {
+  #step({
+    setup,
+    checks,
+    formerChecks,
+    captions,
+    solution,
+    predictions,
+    outputs,
+    variants,
+    faults,
+    ...rest
+  }: StepData): Step {
     return {
       ...rest,
       ...(setup && { setup: this.actions(setup) }),
@@ -135,6 +149,13 @@ export class LessonBuilder {
       ...(predictions && { predictions: mapValues(predictions, (each, id) => this.#question(id, each)) }),
       ...(outputs && { outputs: mapValues(outputs, outputSource) }),
       ...(variants && { variants: variants.map(({ words, step }) => ({ words, step: this.#step(step) })) }),
+      ...(faults && {
+        faults: faults.map((each) => ({
+          ...each,
+          setup: this.actions(each.setup),
+          solution: this.actions(each.solution),
+        })),
+      }),
     };
   }
 

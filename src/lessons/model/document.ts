@@ -23,6 +23,10 @@ export interface CommandNode {
   readonly type: 'command';
   readonly line: string;
   readonly host?: string;
+  /** The line with its [blanks](blanks.ts). */
+  readonly template?: string;
+  /** Whether the host is a blank too. */
+  readonly choosesHost?: true;
 }
 
 /** A piece of code, and what gives it its color. */
@@ -33,6 +37,8 @@ export interface ListingNode {
   readonly type: 'listing';
   readonly text: string;
   readonly file?: string;
+  /** The text with its [blanks](blanks.ts). */
+  readonly template?: string;
   /** The tokens of each line, if its language is known. */
   readonly tokens?: readonly (readonly Token[])[];
   /** Stands in for `tokens` in a text that is parsed in the browser, such as a hint. */
@@ -138,7 +144,7 @@ export interface LessonDocument {
   /** What follows the last step. */
   readonly recap: readonly DocumentNode[];
   /** The commands that the lesson teaches, with placeholders in capitals. In `meaning`, code is between backticks. */
-  readonly usages: readonly { readonly command: string; readonly meaning: string; readonly ask?: string | undefined }[];
+  readonly usages: readonly { readonly command: string; readonly meaning: string }[];
 }
 
 /** The nodes and everything inside them, in reading order. */

@@ -82,3 +82,7 @@ export function faultFields<Action>(
   });
   return { ...faults[0]!, faults };
 }
+
+/** The number that an address or an attribute gives for everyone's fault; undefined if it's none from 1 up. */
+export const faultNumberIn = (text: string | null): number | undefined =>
+  /^[1-9]\d{0,5}$/.test(text ?? '') ? Number(text) : undefined;

@@ -24,6 +24,8 @@ export interface Progress {
   readonly predictions: Readonly<Record<string, string>>;
   /** Answers to the questions of checks, by `step/number of the check`. Progress from before 1.0.0 may lack them. */
   readonly answers?: Readonly<Record<string, Answer>>;
+  /** The fault that was drawn for a step, by its ID. */
+  readonly faults?: Readonly<Record<string, string>>;
   /** The step where the learner is. Progress from before 1.0.0 may lack it. */
   readonly at?: string;
   /** Whether the last step counts as solved only because it has no checks, and the learner has yet to get through it. */
@@ -81,6 +83,7 @@ export function mergeProgress(own: Progress, other: Progress): Progress {
     ...(revision > 1 && { revision }),
     predictions: { ...other.predictions, ...own.predictions },
     answers: { ...other.answers, ...own.answers },
+    ...((own.faults ?? other.faults) && { faults: { ...other.faults, ...own.faults } }),
   };
   for (const [step, state] of Object.entries(other.steps)) merged = withStep(merged, step, state);
   for (const [step, level] of Object.entries(other.hints)) merged = withHint(merged, step, level);
@@ -146,8 +149,10 @@ export function parseProgress(text: string | null | undefined, lesson: Lesson): 
     (id: string, value: unknown): value is string =>
       typeof value === 'string' && Object.hasOwn(of.get(id) ?? {}, value);
   const answers = keep(stored.answers, (id, value): value is Answer => isOption(questions)(id, object(value).option));
+  const faults = keep(stored.faults, (id, value): value is string => ids.has(id) && typeof value === 'string');
   return {
     ...empty,
+    ...(Object.keys(faults).length > 0 && { faults }),
     ...(at !== undefined && { at }),
     ...(stored.isEndUnread === true && { isEndUnread: true }),
     ...(Object.keys(answers).length > 0 ? { answers } : {}),

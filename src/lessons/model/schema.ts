@@ -108,6 +108,12 @@ export interface Step {
   readonly review?: boolean;
   /** What the review page sets in turn, instead of the step itself. */
   readonly variants?: readonly Variant[];
+  /** What may be wrong when it begins. The step has the fields of one of them: see `faults.ts`. */
+  readonly faults?: readonly Fault[];
+  /** The ID of that one. */
+  readonly fault?: string;
+  /** What was wrong, shown once the step is solved. Plain text, with code between backticks. */
+  readonly cause?: Text;
   /** The controls that appear with this step. Earlier steps of the course hide them. */
   readonly introduces?: readonly Control[];
   readonly title: Text;
@@ -148,6 +154,21 @@ export interface Step {
   /** By the name in `<Output of>`. */
   readonly outputs?: Readonly<Record<string, OutputSource>>;
 }
+
+/** The fields of a step that depend on its fault. The set-up and the hints include those that all faults share. */
+export type Fault = Pick<
+  Step,
+  | 'setup'
+  | 'solution'
+  | 'hint'
+  | 'hasNoOwnHint'
+  | 'secondHint'
+  | 'found'
+  | 'cause'
+  | 'alternatives'
+  | 'nearMisses'
+  | 'expects'
+> & { readonly fault: string };
 
 /** A step with other names and numbers. */
 export interface Variant<VariedStep = Step> {

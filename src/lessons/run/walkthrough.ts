@@ -1,6 +1,7 @@
 import type { Input, View } from '../../lab/index.ts';
 import { asInput } from '../model/actions.ts';
 import { questionsMark } from '../model/answers.ts';
+import { faultMark } from '../model/faults.ts';
 import { versionMark } from '../model/step-versions.ts';
 import { withoutDrills } from '../model/drills.ts';
 import type { Predicate } from '../checks/predicate.ts';
@@ -45,6 +46,8 @@ export function* perform(lesson: Lesson, actions: readonly Action[], name: strin
  */
 export function* begin(lesson: Lesson, step: Step, view: View, tracked = step): Walkthrough<View> {
   yield* perform(lesson, step.setup ?? [], `${step.id}.setup`, view);
+  const fault = faultMark(step);
+  if (fault) yield { type: 'send', input: fault };
   if (step.checks.some(({ question }) => question)) yield { type: 'send', input: questionsMark };
   const version = versionMark(step);
   if (version) yield { type: 'send', input: version };

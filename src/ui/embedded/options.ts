@@ -18,6 +18,8 @@ export interface LabOptions {
   focus?: Focus | undefined;
   /** Whether pause, speed and undo are shown. */
   controls: boolean;
+  /** The number of every reader's fault, as the page has written it. */
+  fault?: string | null;
   /** Whether the lesson exists only in the workshop, so that no address can lead to it. */
   isDraft?: boolean;
   lesson: Lesson | undefined;

@@ -23,7 +23,8 @@ export function openExperiments(until: AddEventListenerOptions = {}): () => void
   const onClick = (event: MouseEvent): void => {
     const target = event.target instanceof Element ? event.target : undefined;
     // These act on the lab, so the reader has to see it.
-    if (target?.closest('[data-run], [data-power], [data-edit], [data-visit]')) return findDialog()?.close();
+    if (target?.closest('[data-run], [data-finish], [data-power], [data-edit], [data-visit]'))
+      return findDialog()?.close();
     const link = target?.closest<HTMLAnchorElement>('a[data-experiment]');
     if (!link || event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();

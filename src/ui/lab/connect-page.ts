@@ -1,7 +1,9 @@
 import { effect } from '@preact/signals';
 import { openExperiments } from '../experiment/open-experiments.ts';
 import type { LabPage } from './lab-page.ts';
+import { tickAnswers } from '../lesson/recall/ticks.ts';
 import { startCommandButtons } from '../lesson/text/command-buttons.ts';
+import { startBlanks } from '../lesson/text/fill-blanks.ts';
 import { unfoldOutcomes } from '../lesson/text/outcomes.ts';
 import { keepFocus } from './accessibility/keep-focus.ts';
 import { startShortcuts } from './accessibility/shortcuts.ts';
@@ -35,6 +37,7 @@ export function connectPage(page: LabPage, until: AddEventListenerOptions = {}):
   guardUnsavedEdits(page, until);
   startShortcuts(page, until);
   startCommandButtons(page, until);
+  startBlanks(until);
   startPointing(page, until);
   const endExperiment = openExperiments(until);
   const stop = effect(() => {
@@ -42,7 +45,6 @@ export function connectPage(page: LabPage, until: AddEventListenerOptions = {}):
     return endExperiment;
   });
   until.signal?.addEventListener('abort', stop);
-  const stopUnfolding = unfoldOutcomes(page);
-  until.signal?.addEventListener('abort', stopUnfolding);
+  for (const end of [unfoldOutcomes(page), tickAnswers(page)]) until.signal?.addEventListener('abort', end);
   keepFocus(document.querySelector(`.${css.lab}`)!);
 }

@@ -12,5 +12,9 @@ export interface RecordedStep extends Still {
 }
 
 /** Without a set-up, the first step is there at once. That of a project may begin with the learner's own files. */
-export const hasRecording = (lesson: Lesson, step: string): boolean =>
-  step !== lesson.steps[0]!.id || (startsWithSetUp(lesson) && lesson.project?.continues === undefined);
+export function hasRecording(lesson: Lesson, step: string): boolean {
+  const index = lesson.steps.findIndex(({ id }) => id === step);
+  // The learner's fault isn't known when the site is built.
+  if (lesson.steps.slice(0, index + 1).some(({ faults }) => faults)) return false;
+  return index !== 0 || (startsWithSetUp(lesson) && lesson.project?.continues === undefined);
+}

@@ -7,7 +7,6 @@ import { nodesOf, type LessonDocument } from '../../lessons/model/document.ts';
 import { roleOf, withRole } from '../../lessons/model/roles.ts';
 import type { Lesson } from '../../lessons/model/schema.ts';
 import { localeOf } from '../../i18n/text.ts';
-import { recalled, recallKey, stepsOf } from '../lesson/recall/recall.ts';
 import { usagesOf, type Usage } from '../lesson/recall/taught-commands.ts';
 import { challengeWords } from '../words/sections/challenge.ts';
 import { commonWords } from '../words/sections/common.ts';
@@ -43,7 +42,6 @@ export class Edition {
   readonly pages: ReadonlySet<string>;
   readonly #course: Course;
   readonly #usagesByLesson: ReadonlyMap<string, readonly Usage[]>;
-  readonly #recalled: ReadonlyMap<string, Usage>;
 
   constructor(course: Course, language: string, ownInterface?: OwnInterface) {
     this.#course = course;
@@ -61,9 +59,7 @@ export class Edition {
     this.#usagesByLesson = new Map(this.lessons.map(({ id }) => [id, usagesOf(course.documents.get(id)!)]));
     // Many learners skip a primer, so its commands don't count as known.
     const required = this.lessons.filter(({ primer }) => !primer);
-    const steps = required.flatMap((lesson) => stepsOf(lesson.id, this.documentOf(lesson)));
     this.usages = required.flatMap((lesson) => this.usagesOf(lesson));
-    this.#recalled = recalled(steps, this.usages);
   }
 
   /** For the `lang` attribute of the interface's parts; undefined where that is the page's language anyway. */
@@ -127,11 +123,6 @@ export class Edition {
   /** The commands that a lesson teaches. */
   usagesOf({ id }: Lesson): readonly Usage[] {
     return this.#usagesByLesson.get(id) ?? [];
-  }
-
-  /** The usage by which a step asks for a command that the learner knows; undefined where it prints the command. */
-  askedBy({ id }: Lesson, step: string | undefined, line: string): Usage | undefined {
-    return step === undefined ? undefined : this.#recalled.get(recallKey({ lesson: id, step }, line));
   }
 
   /** Whether a step's text or tests say that one of its commands fails. */

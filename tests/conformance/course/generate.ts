@@ -2,6 +2,7 @@ import { engineFor, type EngineChoice } from '../../../src/emulator/api/releases
 import { asCommand } from '../../../src/lessons/model/actions.ts';
 import type { Action, Command, Expectation, Lesson, Step } from '../../../src/lessons/index.ts';
 import { drillOf } from '../../../src/lessons/model/drills.ts';
+import { withFault } from '../../../src/lessons/model/faults.ts';
 import { quoted } from '../../../src/shell/shell-word.ts';
 import { startOf } from '../../../src/lessons/model/starts.ts';
 import { updatesOver } from '../../../src/features/laptop-kit/model/conditions.ts';
@@ -187,7 +188,8 @@ function claimsAbout(lesson: Lesson, step: Step, output: Pick<Expectation, 'at' 
 
 /**
  * The scripts of a lesson. The first one goes through all steps. An output whose command changes the swarm would spoil
- * the rest of the lesson, so it gets a script of its own, which ends with that command.
+ * the rest of the lesson, so it gets a script of its own, which ends with that command. So does each of a step's faults
+ * after the first.
  *
  * @throws Error if the lesson has an action that cannot be recorded, and that the plan does not leave out
  */
@@ -201,6 +203,19 @@ export function scriptsOf(lesson: Lesson, plan: Plan): Script[] {
     main.solve(step);
     main.inspect(step, 'end');
     main.showState(step);
+    for (const { fault } of step.faults?.slice(1) ?? []) {
+      const [branch, varied] = [new Generator(lesson, plan), withFault({ ...step, outputs: {} }, fault)];
+      for (const earlier of plan.independentFaults ? [] : steps.slice(0, i)) {
+        branch.begin(earlier);
+        branch.solve(earlier);
+      }
+      branch.begin(varied);
+      branch.inspect(varied, 'start');
+      branch.solve(varied);
+      branch.inspect(varied, 'end');
+      branch.showState(varied);
+      branches.push(branch.script(`${lesson.id}.${step.id}.${fault}`));
+    }
     for (const [name, output] of Object.entries(step.outputs ?? {})) {
       if (isHarmless(output) || omissionOf(plan, step.id, lineOf(output.run))) continue;
       const branch = new Generator(lesson, planOfBranch(plan, lineOf(output.run)));

@@ -2,8 +2,7 @@ import type { Question } from '../../../lessons/model/question.ts';
 import type { Lesson } from '../../../lessons/model/schema.ts';
 import { fill, type Locale } from '../../../ui/words/index.ts';
 import { planWords } from '../words/index.ts';
-import { changesFirst } from '../../../ui/lesson/recall/recall.ts';
-import type { Usage } from '../../../ui/lesson/recall/taught-commands.ts';
+import { changesFirst, type Usage } from '../../../ui/lesson/recall/taught-commands.ts';
 
 /** A question with its answer, in one language. */
 export interface Answered {

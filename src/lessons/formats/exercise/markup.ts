@@ -1,3 +1,4 @@
+import { filledIn } from '../../model/blanks.ts';
 import type { DocumentNode, ElementNode } from '../../model/document.ts';
 import { lineNumbers } from '../../model/line-numbers.ts';
 import { joinCjkLines } from '../../../text/cjk-lines.ts';
@@ -74,20 +75,34 @@ function takeUntil(lines: string[], ends: (line: string) => boolean): string[] {
   return lines.splice(0, end < 0 ? lines.length : end);
 }
 
-/** As in lessons, the word `run` after the language makes a block a command, and `host=NAME` says where it runs. */
+/** As in lessons, the word `run` after the language makes a block a command, and `host=NAME` says where it runs. `blanks` and `choose-host` work too. */
 function codeBlock(lines: string[]): DocumentNode {
   const [, indent = '', opening = '', info = ''] = fence.exec(lines[0]!)!;
   const closes = (line: string): boolean => /^(?:`+|~+)$/.test(line.trim()) && line.trim().startsWith(opening);
   const content = takeUntil(lines, closes).slice(1);
   lines.shift();
-  const text = content.map((line) => outdented(line, indent.length)).join('\n');
-  if (!/\srun(?:\s|$)/.test(info)) {
+  const written = content.map((line) => outdented(line, indent.length)).join('\n');
+  const has = (option: string): boolean => info.split(/\s+/).slice(1).includes(option);
+  const text = has('blanks') ? filledIn(written) : written;
+  if (!has('run')) {
     const newLines = lineNumbers(/\snew=(\S+)/.exec(info)?.[1] ?? '', text);
     const [language] = /^(?!text\b)\w+/.exec(info.trim()) ?? [];
-    return { type: 'listing', text, ...(language && { language }), ...(newLines && { newLines }) };
+    return {
+      type: 'listing',
+      text,
+      ...(language && { language }),
+      ...(newLines && { newLines }),
+      ...(text !== written && { template: written }),
+    };
   }
   const [, host] = /\shost=["']?([^\s"']+)/.exec(info) ?? [];
-  return { type: 'command', line: text.trim(), ...(host !== undefined && { host }) };
+  return {
+    type: 'command',
+    line: text.trim(),
+    ...(host !== undefined && { host }),
+    ...(text !== written && { template: written.trim() }),
+    ...(has('choose-host') && { choosesHost: true }),
+  };
 }
 
 function list(lines: string[], depth: number): DocumentNode {

@@ -1,6 +1,7 @@
 import * as z from 'zod/mini';
 import { focusFrom } from '../../../lab/details/names.ts';
 import { isPlain } from '../../../lab/script/guards.ts';
+import { faultFields } from '../../model/faults.ts';
 import { defaultHint } from '../../model/hints.ts';
 import type { OwnRegistries } from '../../../lab/index.ts';
 import type { Text } from '../../../i18n/text.ts';
@@ -91,6 +92,12 @@ const freeStep = (title: Text): StepData => ({
 
 function stepOf(step: StepEntry, i: number): StepData {
   const { title, goal = title, setup, checks, hint, unaided, diagnosis, diagram, focus, captions, solution } = step;
+  const faults = Object.entries(step.faults ?? {}).map(([id, { hint: own, why, ...actions }]) => ({
+    id,
+    ...actions,
+    hints: own ? [own] : [],
+    cause: why,
+  }));
   return {
     id: stepId(step, i),
     title,
@@ -98,12 +105,13 @@ function stepOf(step: StepEntry, i: number): StepData {
     setup,
     checks: checks.flat().map(({ call }) => call),
     hint: hint ?? defaultHint,
-    ...(!hint && { hasNoOwnHint: true }),
+    ...(!hint && faults.length === 0 && { hasNoOwnHint: true }),
     ...(unaided && { unaided: true }),
     ...(diagnosis !== undefined && { diagnosis }),
     ...(diagram && { diagram }),
     ...(focus && { focus: focusFrom(focus) }),
     ...(captions.length > 0 && { captions }),
     solution,
+    ...(faults.length > 0 && faultFields({ setup, hints: hint ? [hint] : [] }, faults)),
   };
 }

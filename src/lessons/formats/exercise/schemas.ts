@@ -99,14 +99,29 @@ function step(hosts: Hosts, given: Plain) {
     conditions: z.optional(dictionary(z.string(), z.unknown())),
     captions: z.optional(dictionary(z.string(), readerText)),
     solution: actions,
+    faults: z.optional(
+      dictionary(
+        string(60).check(without(badId)),
+        z.strictObject({
+          setup: actions,
+          solution: list(action(hosts), limits.actions),
+          hint: z.optional(readerText),
+          why: readerText,
+        }),
+      ),
+    ),
   });
   const checked = fields.check(
     rule<z.output<typeof fields>>((payload) => {
       report(payload, ...unusedTexts(given, limits.checks));
-      const { checks, solution } = payload.value;
+      const { checks, solution, faults } = payload.value;
       if (payload.issues.some(({ path }) => path?.length === 1 && ['checks', 'solution'].includes(path[0] as string)))
         return;
-      if (solution.length === 0 && checks.some((lines) => entriesOf(lines).some(({ call }) => !isQuestion(call))))
+      if (
+        solution.length === 0 &&
+        !faults &&
+        checks.some((lines) => entriesOf(lines).some(({ call }) => !isQuestion(call)))
+      )
         report(payload, { ...phrase('others.noSolution', { command: '`swarmbox prove`' }), path: ['solution'] });
     }),
   );

@@ -14,7 +14,6 @@ import { connectSteps, firstStep } from '../../lesson/steps/steps.ts';
 import { startStepBars } from '../../lesson/steps/step-bars.ts';
 import { markStepSections } from '../../lesson/steps/step-sections.ts';
 import { startStepPanes } from '../../lesson/steps/step-panes.ts';
-import { startRecallTicks } from '../../lesson/recall/ticks.ts';
 import { keepAboveKeyboard } from '../keyboard-room.ts';
 import { connectSitePage, createSitePage } from './site-page.ts';
 import { showScreen } from '../terminal/screen/screens.ts';
@@ -51,7 +50,6 @@ export async function boot(): Promise<void> {
   connectSteps(page.lesson);
   startStepBars(page.lesson, locale);
   startStepPanes(page, page.lesson);
-  startRecallTicks(page);
   // Only touch screens have a keyboard that covers the page.
   if (navigator.maxTouchPoints > 0) keepAboveKeyboard();
 }

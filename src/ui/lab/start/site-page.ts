@@ -1,6 +1,7 @@
 import type { Input, LabPort } from '../../../lab/index.ts';
 import { openLab } from '../../../lab/worker/open.ts';
 import { browserStore, tabChannel } from '../../storage/browser-store.ts';
+import { faultNumberIn } from '../../../lessons/model/faults.ts';
 import { readFragment } from './class-link.ts';
 import { publishPage } from '../current-page.ts';
 import { LabPage, type LabPageOptions } from '../lab-page.ts';
@@ -35,9 +36,9 @@ export function markPrompt({ lab }: LabPage): void {
   );
 }
 
-/** Creates a lab that is saved in the browser. A class link in the address adds its files, and limits its steps. */
+/** Creates a lab that is saved in the browser. A class link in the address adds its files, limits its steps, and gives everyone the same faults. */
 export function createSitePage(options: SiteLab): LabPage {
-  const { files = [], steps } = readFragment(location.hash) ?? {};
+  const { files = [], steps, seed } = readFragment(location.hash) ?? {};
   const host = options.header.topology.hosts[0]!.name;
   const page = new LabPage({
     ...options,
@@ -46,7 +47,10 @@ export function createSitePage(options: SiteLab): LabPage {
     tabs: options.store ? undefined : tabChannel(),
     connect: connectWorker,
   });
-  if (page.lesson) page.lesson.openSteps.value = steps;
+  if (!page.lesson) return page;
+  page.lesson.openSteps.value = steps;
+  const ofClass = seed === undefined ? undefined : 1 + new TextEncoder().encode(seed).reduce((sum, byte) => sum + byte);
+  page.lesson.faultNumber = faultNumberIn(new URLSearchParams(location.search).get('fault')) ?? ofClass;
   return page;
 }
 

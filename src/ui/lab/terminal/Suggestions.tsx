@@ -3,6 +3,8 @@ import type { JSX } from 'preact';
 import { fillLine } from '../../../lessons/model/actions.ts';
 import { hostAt } from '../../../lessons/model/places.ts';
 import { commandsInStep } from '../../lesson/goal/unrun-command.ts';
+import { reveal } from '../../lesson/steps/reading.ts';
+import { blanksAround } from '../../lesson/text/fill-blanks.ts';
 import type { Messages } from '../../words/index.ts';
 import { useLab } from '../context.tsx';
 import type { LabPage } from '../lab-page.ts';
@@ -12,7 +14,7 @@ import * as css from './phone-terminal.module.css';
 
 /**
  * On a phone, the commands that the step's text shows, above the input field; `command-buttons.ts` listens to their
- * buttons. Commands that the learner has to recall appear once they are revealed in the text. The row scrolls to the
+ * buttons. One with blanks leads back to them, until it's revealed in the text. The row scrolls to the
  * command that comes next, and stays there if that fails by mistake. A command that has made its change is left out.
  */
 export function Suggestions({ t }: { t: Messages }): JSX.Element | null {
@@ -52,6 +54,16 @@ export function Suggestions({ t }: { t: Messages }): JSX.Element | null {
       {offered.map((i) => {
         const button = buttons[i]!;
         const { run, host } = button.dataset;
+        const blanks = button.matches(folded) && blanksAround(button);
+        if (blanks)
+          return (
+            <button type="button" class="btn s" key={`${i} blanks`} onClick={() => goToBlanks(page, blanks)}>
+              <span>
+                <b>{`${blanks.ariaLabel}: `}</b>
+                {blanks.dataset['label']!.split(/(\s+)/).map(unbroken)}
+              </span>
+            </button>
+          );
         const block = button.closest(`.${commandBlockCss.cmd}:not(.${commandBlockCss.ofFile})`);
         const place = block?.querySelector(`.${commandBlockCss.at}`)?.textContent;
         const label = block?.querySelector('code')?.textContent ?? button.title;
@@ -81,8 +93,16 @@ function printedJoin({ transcript, terminals, drawn }: LabPage): string | undefi
   return transcript.commands.value.findLast(({ output }) => command.test(output))?.output.match(command)![0];
 }
 
-const commandButtonsOf = (step: string): HTMLElement[] => [
-  ...document.querySelectorAll<HTMLElement>(`#${CSS.escape(step)} [data-run]:not(details:not([open]) *)`),
-];
+const folded = 'details:not([open]) *';
+
+const commandButtonsOf = (step: string): HTMLElement[] =>
+  [...document.querySelectorAll<HTMLElement>(`#${CSS.escape(step)} [data-run]`)].filter(
+    (button) => !(blanksAround(button) ?? button).matches(folded),
+  );
+
+function goToBlanks({ layout }: LabPage, blanks: HTMLElement): void {
+  layout.showView('text');
+  requestAnimationFrame(() => reveal(blanks));
+}
 
 const unbroken = (text: string): JSX.Element | string => (text.trim() === '' ? ' ' : <span class="w">{text}</span>);

@@ -2,6 +2,7 @@ import type { JSX } from 'preact';
 import { useContext, useRef } from 'preact/hooks';
 import type { Locale } from '../../words/index.ts';
 import { commonWords } from '../../words/sections/common.ts';
+import { recallWords } from '../../words/sections/recall.ts';
 import { Icon } from '../../controls/icons.tsx';
 import { lazy } from '../../controls/lazy.tsx';
 import { richText } from '../../controls/RichText.tsx';
@@ -55,6 +56,11 @@ export function GoalBox({ locale, step, goal }: Props): JSX.Element {
       ))}
       {runner && own && level > 0 && (
         <Hints {...{ lesson: runner.lesson, step: own, level, locale, t }} isNew={level !== levelAtLoad.current} />
+      )}
+      {isMet && own?.cause && (
+        <p class={css.cause}>
+          <b>{recallWords[locale].cause}</b> {richText(own.cause[locale])}
+        </p>
       )}
       {verdicts}
     </section>

@@ -22,10 +22,10 @@ export function hasOpenQuestion(page: LabPage): boolean {
   );
 }
 
-/** Whether the text asks for a command of a line's kind from memory, and the learner has neither typed nor revealed it. */
+/** Whether the text leaves a command of a line's kind to the learner, who has neither typed nor revealed it. */
 export function isAskedFor(line: string): boolean {
   const boxes = document.querySelectorAll<HTMLElement>(
-    `:is(.${lessonTextCss.step}[data-now], .${recallCss.lookBack}[open]) [data-usage]:not([open]):has(.${recallCss.recalled}[hidden])`,
+    `:is(.${lessonTextCss.step}[data-now], .${recallCss.lookBack}[open]) [data-usage]:not([open], :has(> [open])):has(.${recallCss.recalled}[hidden])`,
   );
   return [...boxes].some(({ dataset }) => leadingDocker(dataset['usage']!)?.name === leadingDocker(line)?.name);
 }

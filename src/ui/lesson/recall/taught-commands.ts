@@ -10,8 +10,6 @@ import { parseDocker } from '../../../shell/docker.ts';
 export interface Usage {
   readonly usage: string;
   readonly means: Text;
-  /** A request for the command, with its placeholders in braces: `Scale {SERVICE} to {N}.` */
-  readonly asks?: Readonly<Record<Language, string | undefined>>;
 }
 
 /** A substitution or a quoted text stands for any value, like a placeholder. */
@@ -71,12 +69,20 @@ export function usedIn(text: Pick<LessonDocument, 'steps'>, usages: readonly Usa
 
 /** The usages that a lesson's `<Usage>` tags describe. One without a Korean meaning has the English one. */
 export function usagesOf({ ko, en }: Readonly<Record<Language, Pick<LessonDocument, 'usages'>>>): Usage[] {
-  return en.usages.map(({ command, meaning, ask }) => {
+  return en.usages.map(({ command, meaning }) => {
     const korean = ko.usages.find((each) => each.command === command);
     return {
       usage: command,
       means: { en: meaning, ko: korean?.meaning ?? meaning },
-      ...((ask ?? korean?.ask) && { asks: { en: ask, ko: korean?.ask } }),
     };
   });
+}
+
+/** The last word of commands that only show something, such as `docker service ls`. */
+const shows = /^(ls|ps|info|inspect|logs|events|curl|df|unlock-key|join-token)$/;
+
+/** The usages in another order: those that change something come before those that only show something. */
+export function changesFirst(usages: readonly Usage[]): Usage[] {
+  const onlyShows = ({ usage }: Usage): number => Number(shows.test(nameOf(commandsOf(usage)[0]!).at(-1)!));
+  return [...usages].sort((a, b) => onlyShows(a) - onlyShows(b));
 }

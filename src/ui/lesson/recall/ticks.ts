@@ -10,10 +10,14 @@ const refusal = /^unknown (shorthand )?flag|^Usage: |not a swarm manager|No such
 
 const noEngine = /^(Cannot connect to the Docker daemon|failed to connect to the docker API)/m;
 
-/** Ticks the commands that the text asks for from memory, once the learner has run them. */
-export function startRecallTicks({ lesson, transcript, announcer }: LabPage): void {
-  effect(() => {
-    const step = lesson!.shownStep;
+/**
+ * Ticks the commands that the text leaves to the learner, once they have run them.
+ * @returns a function that stops it
+ */
+export function tickAnswers({ lesson, transcript, announcer }: LabPage): () => void {
+  return effect(() => {
+    if (!lesson) return;
+    const step = lesson.shownStep;
     const ran = transcript
       .commandsIn(step)
       .map(withWholeLine)
@@ -25,15 +29,16 @@ export function startRecallTicks({ lesson, transcript, announcer }: LabPage): vo
       label.hidden = !by;
     };
     const asked: string[] = [];
-    for (const button of document.getElementById(step)?.querySelectorAll<HTMLElement>(`.${css.recall} [data-run]`) ??
-      []) {
+    for (const button of document.querySelectorAll<HTMLElement>(
+      `[data-step="${CSS.escape(step)}"] [data-template] [data-run]`,
+    )) {
       const { run = '', host = '' } = button.dataset;
       const isAnyHost = host.startsWith('@') || isSwarmWide(run);
       const isOnHost = (each: FinishedCommand): boolean =>
         each.host === host || (isAnyHost && !noEngine.test(each.output));
       const answers = ran.filter((each) => isOnHost(each) && runsSame(each.command, run));
       // A command that is asked for twice has to be run twice.
-      tick(button.closest(`.${css.recall}`), answers[asked.filter((each) => each === host + run).length]);
+      tick(button.closest('[data-template]'), answers[asked.filter((each) => each === host + run).length]);
       asked.push(host + run);
     }
     // The look back at the last lesson asks for commands with any values.

@@ -36,7 +36,7 @@ export function StepText(props: Props): JSX.Element {
   const { body = [], afterwards = [] } = text ?? {};
   // A step opens on the terminal of its first command.
   const isOnOneHost = allNodes([...body, ...afterwards]).every(
-    (node) => node.type !== 'command' || (node.host ?? host) === host,
+    (node) => node.type !== 'command' || ((node.host ?? host) === host && !node.choosesHost),
   );
   const scope = { ...props.scope, step: id, isOnOneHost };
   const hasCommands = step.solution.some((action) => asCommand(lesson, action));

@@ -2,6 +2,7 @@ import { effect, untracked } from '@preact/signals';
 import type { LessonRunner } from '../../../client/lesson-runner.ts';
 import { hostAt } from '../../../lessons/model/places.ts';
 import type { LabPage } from '../../lab/lab-page.ts';
+import { blanksAround, choosesHost } from '../text/fill-blanks.ts';
 import * as goalCss from '../goal/goal.module.css';
 import * as lessonTextCss from '../text/lesson-text.module.css';
 import * as proseCss from '../text/prose.module.css';
@@ -54,14 +55,15 @@ function suggestOncePrepared(page: LabPage, runner: LessonRunner): void {
   });
 }
 
-/** The host of the first command in a step's text, unless it is powered off or not known yet. */
+/** The host of the first command in a step's text, unless it is powered off, not known yet, or the learner's to choose. */
 function firstHostOf({ lab }: LabPage, step: string): string | undefined {
   const command = document
     .querySelector(`.${lessonTextCss.step}[data-step="${CSS.escape(step)}"]`)
     ?.querySelector<HTMLElement>(
       `[data-run]:not(.${lessonTextCss.introduction} *, .${proseCss.callout} *, .${goalCss.goal} *, .${lessonTextCss.afterwards} *)`,
     );
-  const place = command?.dataset['host'];
+  const blanks = blanksAround(command);
+  const place = blanks && choosesHost(blanks) ? undefined : command?.dataset['host'];
   const view = lab.run?.view;
   if (place === undefined || !view) return place;
   const host = hostAt(place, view);

@@ -5,9 +5,9 @@ import type { LabPage } from '../../lab/lab-page.ts';
 import { commandButtons, goToEnding, isAtEnding, openQuestion, reveal } from './reading.ts';
 import { goForward } from './steps.ts';
 import { enteredInStep, unrunCommand } from '../goal/unrun-command.ts';
+import { blanksAround } from '../text/fill-blanks.ts';
 import * as commandBlockCss from '../text/command-block.module.css';
 import * as lessonTextCss from '../text/lesson-text.module.css';
-import * as recallCss from '../recall/recall.module.css';
 
 /** Where the one button of a solved step leads. */
 export type WayForward =
@@ -29,7 +29,7 @@ export function nextCommand({ timeline }: LabPage): Element | undefined {
   const buttons = commandButtons();
   const lines = buttons.map(({ dataset }) => dataset['run']!);
   const button = buttons[unrunCommand(lines, enteredInStep(timeline.moments())) ?? -1];
-  return button?.closest(`.${recallCss.recall}`) ?? button?.closest(`.${commandBlockCss.cmd}`) ?? undefined;
+  return blanksAround(button) ?? button?.closest(`.${commandBlockCss.cmd}`) ?? undefined;
 }
 
 /** The way forward from the shown step; undefined until its goal has been met. */

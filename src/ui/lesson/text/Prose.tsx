@@ -1,9 +1,11 @@
 import { h, type ComponentChild, type JSX } from 'preact';
+import { hasBlanks } from '../../../lessons/model/blanks.ts';
 import type { CommandNode, DocumentNode, ElementNode, TermNode } from '../../../lessons/model/document.ts';
 import { CommandWords } from '../../controls/CommandWords.tsx';
 import { richText } from '../../controls/RichText.tsx';
 import { ExperimentCard } from '../../experiment/ExperimentCard.tsx';
 import { commonWords } from '../../words/sections/common.ts';
+import { Blanks } from './Blanks.tsx';
 import { CommandBlock } from './CommandBlock.tsx';
 import { Explain } from './Explain.tsx';
 import { Listing, Output } from './figures.tsx';
@@ -26,9 +28,11 @@ function draw(node: Exclude<DocumentNode, string>, scope: TextScope): ComponentC
     case 'element':
       return drawElement(node, content, scope);
     case 'command':
-      return <Command node={node} scope={scope} />;
-    case 'listing':
-      return <Listing node={node} scope={scope} />;
+    case 'listing': {
+      const whole = node.type === 'command' ? <Command {...{ node, scope }} /> : <Listing {...{ node, scope }} />;
+      // Without a lab, nothing would answer a wrong value.
+      return scope.live && hasBlanks(node) ? <Blanks {...{ node, scope }}>{whole}</Blanks> : whole;
+    }
     case 'output':
       return <Output node={node} scope={scope} />;
     case 'prediction':
@@ -71,7 +75,7 @@ function drawElement(node: ElementNode, content: ComponentChild, { link, live }:
   return tag === 'table' ? h('div', { class: lessonTextCss.tableFrame, role: 'group', tabIndex: 0 }, element) : element;
 }
 
-export function Command({ node: { line, host }, scope }: { node: CommandNode; scope: TextScope }): JSX.Element {
+function Command({ node: { line, host }, scope }: { node: CommandNode; scope: TextScope }): JSX.Element {
   const { locale, step = '', isOnOneHost, references } = scope;
   const fails = references?.failing?.includes(`${step}/${line}`) ?? false;
   return <CommandBlock {...{ line, locale, fails }} host={host ?? scope.host!} namesHost={!isOnOneHost} />;

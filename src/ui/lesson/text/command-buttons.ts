@@ -6,6 +6,7 @@ import { copyText } from '../../controls/clipboard.ts';
 import { insteadOfLocalhost } from '../../lab/browser/localhost.ts';
 import { shownFrame } from '../../lab/terminal/enter.ts';
 import { enteredInStep } from '../goal/unrun-command.ts';
+import { blanksAround, readBlanks } from './fill-blanks.ts';
 import * as css from './command-block.module.css';
 
 /**
@@ -27,7 +28,9 @@ export function startCommandButtons(page: LabPage, until: AddEventListenerOption
   // A command may name a token or a node, which only a lab that is ready can fill in.
   const runWaiting = (): void => {
     if (!lab.isReady) return;
-    for (const button of document.querySelectorAll<HTMLElement>('[data-run][aria-busy],[data-power][aria-busy]')) {
+    for (const button of document.querySelectorAll<HTMLElement>(
+      ':is([data-run],[data-finish],[data-power])[aria-busy]',
+    )) {
       if (queued.has(button)) continue;
       queued.add(button);
       lastRun.set(button, performance.now());
@@ -42,8 +45,15 @@ export function startCommandButtons(page: LabPage, until: AddEventListenerOption
     const at = event.target instanceof Element ? event.target : undefined;
     const address = at?.closest<HTMLElement>('[data-visit]')?.dataset['visit'];
     if (address !== undefined) return visit(page, address);
-    const button = at?.closest<HTMLElement>('[data-run],[data-power],[data-copy],[data-edit]');
+    const button = at?.closest<HTMLElement>('[data-run],[data-finish],[data-power],[data-copy],[data-edit]');
     if (!button) return;
+    if (button.dataset['finish']) {
+      const filled = readBlanks(blanksAround(button)!, (text) => announcer.say(text));
+      if (!filled) return;
+      if (button.dataset['finish'] === 'copy') return void copy(page, button, `${filled.text}\n`);
+      Object.assign(button.dataset, { filled: filled.text }, filled.host && { host: filled.host });
+      button.setAttribute('aria-busy', 'true');
+    }
     const { edit, proposed, host = '' } = button.dataset;
     if (button.matches(atOnce)) button.removeAttribute('aria-busy');
     if (edit !== undefined) return editor.open(host, edit, proposed);
@@ -63,7 +73,7 @@ function carryOut(
   onLeave: () => void,
 ): void {
   const view = lab.run!.view!;
-  const { run = '', host = '', power } = dataset;
+  const { filled = '', run = filled, host = '', power } = dataset;
   if (power !== undefined) {
     onLeave();
     return faults.setPower(power, !view.hosts[power]?.powered);
@@ -90,7 +100,7 @@ function visit({ lab, browser, layout }: LabPage, address: string): void {
 async function copy({ lab, announcer, t }: LabPage, button: HTMLElement, line: string): Promise<void> {
   const view = lab.run?.view;
   if (await copyText(view ? fillLine(line, view) : line)) return announcer.say(t.copied);
-  const code = button.closest(`.${css.cmd}`)?.querySelector('code');
+  const code = (button.closest(`.${css.cmd}`) ?? blanksAround(button))?.querySelector('code');
   if (code) getSelection()?.selectAllChildren(code);
   announcer.say(t.selected);
 }

@@ -1,4 +1,4 @@
-/** Commands that learners have to recall. */
+/** Commands that learners have to recall or finish. */
 export const recall = {
   fromMemory: 'Type it from memory',
   done: 'That’s the one',
@@ -8,22 +8,12 @@ export const recall = {
   recap: 'Recap',
   showAnswer: 'Show the answer',
   lookBack: 'Remember the last lesson?',
-  withValues: '{does}. Use {values}.',
-  valueAs: '{value} as {noun}',
-  beforeLast: ' and ',
-  /** What the placeholders of usages stand for. */
-  placeholders: {
-    SERVICE: 'the service',
-    IMAGE: 'the image',
-    NAME: 'the name',
-    N: 'the number',
-    NODE: 'the node',
-    STACK: 'the stack',
-    FILE: 'the file',
-    NETWORK: 'the network',
-    CONTAINER: 'the container',
-    ADDRESS: 'the address',
-    FORMAT: 'the format',
-    'KEY=VALUE': 'the key and value',
-  },
+  fillIn: 'Fill in the blanks',
+  chooseHost: 'Choose where it runs',
+  whichHost: 'On which host?',
+  host: 'The host to run it on',
+  fillFirst: 'Fill in every blank first.',
+  blank: 'Blank {n} of {count}',
+  blankAfter: 'Blank {n} of {count}, after {before}',
+  cause: 'The cause',
 };

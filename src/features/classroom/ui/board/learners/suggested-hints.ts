@@ -1,4 +1,5 @@
 import { shownLine } from '../../../../../lessons/model/actions.ts';
+import { withFault } from '../../../../../lessons/model/faults.ts';
 import { hintAsMessage, hintsOf, type Hint } from '../../../../../lessons/model/hints.ts';
 import { placeName } from '../../../../../lessons/model/places.ts';
 import type { Lesson, Step } from '../../../../../lessons/model/schema.ts';
@@ -27,8 +28,12 @@ function asMessage(hint: Hint, locale: Locale): string {
   return lines.includes(undefined) ? '' : lines.join('\n');
 }
 
-/** A step's own hints as messages. Those that don't fit into a message whole are left out. */
-export const suggestedHints = (lesson: Lesson, step: Step, locale: Locale): { level: Hint['level']; text: string }[] =>
-  hintsOf(lesson, step)
-    .map((hint) => ({ level: hint.level, text: asMessage(hint, locale) }))
+/** A step's own hints as messages. Left out are those that don't fit into a message whole, or depend on the learner's fault. */
+export function suggestedHints(lesson: Lesson, step: Step, locale: Locale): { level: Hint['level']; text: string }[] {
+  const messagesOf = (each: Step) =>
+    hintsOf(lesson, each).map((hint) => ({ level: hint.level, text: asMessage(hint, locale) }));
+  const others = (step.faults ?? []).map(({ fault }) => messagesOf(withFault(step, fault)));
+  return messagesOf(step)
+    .filter(({ text }, i) => others.every((other) => other[i]!.text === text))
     .filter(({ text }, i, all) => text !== '' && text.length <= maxHintLength && text !== all[i + 1]?.text);
+}
