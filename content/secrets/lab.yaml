@@ -1,10 +1,19 @@
 # yaml-language-server: $schema=../../public/schemas/lesson.json
 number: 10
-minutes: 15
+minutes: 20
 highlights: [secret create, --secret]
 
 revisions:
   - [make, use, inside, rotate, clean, on-your-own]
+  - [make, use, inside, rotate, clean, fix-reports, on-your-own]
+
+removed:
+  on-your-own:
+    title: { en: Pass an API key yourself, ko: API 키 직접 전달하기 }
+    checks:
+      - { secret: api_key }
+      - { service: app, secret: api_key, stable-for: 5s }
+    replacedBy: payments
 
 setup:
   - docker service create -d --name reports -e DB_PASSWORD=1q2w3e4r nginx
@@ -102,8 +111,8 @@ steps:
         - { service: mysql, without-secret: my_mysql_password, running: 1 }
       gone: { secret: my_mysql_password, exists: false }
     solution:
-      - docker secret rm my_mysql_password
       - docker secret ls
+      - docker secret rm my_mysql_password
 
   fix-reports:
     diagram: data
@@ -122,29 +131,54 @@ steps:
           target: /run/secrets/db_password,
           running: 1,
         }
+    solution:
+      - docker service update --env-rm DB_PASSWORD --secret-add source=my_mysql_password_v2,target=db_password --env-add DB_PASSWORD_FILE=/run/secrets/db_password reports
     outputs:
       environment:
         run: docker service inspect -f '{{json .Spec.TaskTemplate.ContainerSpec.Env}}' reports
         mark: _FILE
 
-  on-your-own:
+  payments:
     diagram: data
-    focus: [api_key, app]
+    focus: app
     own: true
-    variants:
-      - { api_key: payment_key, app: checkout }
-      - { api_key: gateway_token, app: store }
+    diagnosis: true
+    setup:
+      - { file: /tmp/pay.sh, from: pay.sh }
+      - printf k3y0ld11 | docker secret create api_key_v1 -
     checks:
-      - { secret: api_key }
-      - { service: app, secret: api_key, stable-for: 5s }
-      - { service: app, repository: nginx, quiet: true, since: 2 }
       - {
-          id: only-a-file,
-          run: "! docker service inspect -f '{{json .Spec.TaskTemplate.ContainerSpec.Env}}' app | grep -qiE '(key|token|secret)='",
-          quiet: true,
-          since: 2,
+          id: pays,
+          run: "ssh $(docker service ps -f desired-state=running --format '{{.Node}}' app | head -n 1) 'docker exec $(docker ps -q -f name=app | head -n 1) sh /pay.sh'",
         }
-      - { service: app, secret-in-env: false, quiet: true, since: 3 }
-    solution:
-      - printf k3y | docker secret create api_key -
-      - docker service create --name app --secret api_key nginx
+      - { secret: api_key_v1, exists: false }
+      - { service: app, running: all, secret-in-env: false, quiet: true }
+    faults:
+      wrong-target:
+        setup:
+          - printf m4ple7ax | docker secret create api_key_new -
+          - sed "s/CHECKSUM/$(printf m4ple7ax | sha256sum | cut -c1-16)/" /tmp/pay.sh | docker config create pay.sh -
+          - docker service create -d --name app --init --config pay.sh --secret api_key_new alpine sh -c 'while true; do sh /pay.sh; sleep 5; done'
+          - until: { service: app, running: 1 }
+        solution:
+          - docker service update --secret-rm api_key_new --secret-add source=api_key_new,target=api_key app
+          - docker secret rm api_key_v1
+      newline:
+        setup:
+          - echo c3dar9ux | docker secret create api_key_v2 -
+          - sed "s/CHECKSUM/$(printf c3dar9ux | sha256sum | cut -c1-16)/" /tmp/pay.sh | docker config create pay.sh -
+          - docker service create -d --name app --init --config pay.sh --secret source=api_key_v2,target=api_key alpine sh -c 'while true; do sh /pay.sh; sleep 5; done'
+          - until: { service: app, running: 1 }
+        solution:
+          - printf c3dar9ux | docker secret create api_key_v3 -
+          - docker service update --secret-rm api_key_v2 --secret-add source=api_key_v3,target=api_key app
+          - docker secret rm api_key_v1 api_key_v2
+      not-swapped:
+        setup:
+          - printf b8rch2ez | docker secret create api_key_next -
+          - sed "s/CHECKSUM/$(printf b8rch2ez | sha256sum | cut -c1-16)/" /tmp/pay.sh | docker config create pay.sh -
+          - docker service create -d --name app --init --config pay.sh --secret source=api_key_v1,target=api_key alpine sh -c 'while true; do sh /pay.sh; sleep 5; done'
+          - until: { service: app, running: 1 }
+        solution:
+          - docker service update --secret-rm api_key_v1 --secret-add source=api_key_next,target=api_key app
+          - docker secret rm api_key_v1

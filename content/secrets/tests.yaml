@@ -211,32 +211,52 @@ fix-reports:
     - run: docker service inspect -f '{{json .PreviousSpec.TaskTemplate.ContainerSpec.Env}}' reports
       stdout: DB_PASSWORD=1q2w3e4r
 
-on-your-own:
+payments/wrong-target:
+  alternatives:
+    - - docker service update --secret-add source=api_key_new,target=api_key app
+      - docker secret rm api_key_v1
   nearMisses:
+    # The leaked key is back at the right path, but the provider has revoked it.
     - actions:
-        - printf k3y | docker secret create api_key -
-        - docker service create -d --name app --secret api_key alpine
-      unmet: { service: app, stable-for: 5s }
+        - docker service update --secret-add source=api_key_v1,target=api_key app
+      unmet: pays
     - actions:
-        - printf k3y | docker secret create api_key -
-        - docker service create --name app -e API_KEY=k3y nginx
-      unmet: { service: app, secret: api_key }
-    - actions:
-        - printf k3y | docker secret create api_key -
-        - docker service create -d --name app --secret api_key redis
-      unmet: { service: app, repository: nginx }
-    - actions:
-        - printf k3y | docker secret create api_key -
-        - docker service create --name app --secret api_key -e API_KEY=k3y nginx
-      unmet: only-a-file
-    - actions:
-        - printf k3y | docker secret create api_key -
-        - docker service create --name app --secret api_key -e PAYMENT_API=k3y nginx
-      unmet: { service: app, secret-in-env: false }
+        - docker service update --secret-rm api_key_new --secret-add source=api_key_new,target=api_key app
+      unmet: { secret: api_key_v1, exists: false }
   expects:
     - at: start
-      run: docker service create --name app --secret api_key nginx
-      stderr: secret not found
+      run: sleep 6; docker service logs --raw --tail 1 app
+      stdout: no such file
+    - run: sleep 6; docker service logs --raw app | grep -m 1 accepted
+      stdout: payment accepted
+
+payments/newline:
+  nearMisses:
+    - actions:
+        - echo c3dar9ux | docker secret create api_key_v3 -
+        - docker service update --secret-rm api_key_v2 --secret-add source=api_key_v3,target=api_key app
+        - docker secret rm api_key_v1
+      unmet: pays
+  expects:
+    - at: start
+      run: sleep 6; docker service logs --raw --tail 1 app
+      stdout: 401 Unauthorized
+    - at: start
+      host: '@app'
+      run: docker exec $(docker ps -q -f name=app) wc -c /run/secrets/api_key
+      stdout: 9 /run/secrets/api_key
+
+payments/not-swapped:
+  nearMisses:
+    - actions:
+        - docker service update --secret-rm api_key_v1 --secret-add api_key_next app
+        - docker secret rm api_key_v1
+      unmet: pays
+  expects:
+    - at: start
+      run: sleep 6; docker service logs --raw --tail 1 app
+      stdout: 401 Unauthorized
+    - at: start
+      run: docker secret rm api_key_v1
+      stderr: is in use
       exit: 1
-    - run: docker service inspect --pretty app
-      stdout: api_key

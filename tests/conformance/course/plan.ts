@@ -25,6 +25,8 @@ export interface Plan {
   mesh?: true;
   /** No step needs the ones before it, so the scenario for one output starts at its step. */
   independentSteps?: true;
+  /** A step with faults doesn't need the ones before it, so the scenario for one fault starts there. */
+  independentFaults?: true;
   omit?: readonly Omission[];
   replace?: Replacement;
   /** By step: how the recorded swarm differs from the one that the lesson describes. */
@@ -80,7 +82,7 @@ export const plans: Readonly<Record<string, Plan>> = {
   'failed-updates': {},
   'health-checks': { mesh: true },
   stacks: {},
-  secrets: {},
+  secrets: { independentFaults: true },
   configs: { mesh: true },
   volumes: {},
   ingress: {

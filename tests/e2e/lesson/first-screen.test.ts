@@ -50,7 +50,7 @@ for (const lesson of Object.keys(lessons))
         await openWithFonts(page, `/${language}/${lesson}/`);
         // A project has no commands, and begins with the owner's request instead.
         const opening =
-          '.lesson-text_step[data-now] :is(.recall_recall, .command-block_cmd), .lesson-text_step[data-now]:has(.project_drills) blockquote';
+          '.lesson-text_step[data-now] :is(.blanks_blanks, .command-block_cmd), .lesson-text_step[data-now]:has(.project_drills) blockquote';
         const command = (await page.locator(opening).first().boundingBox())!;
         const dock = (await page.locator('.dock_dock').boundingBox())!;
         expect.soft(command.y + command.height).toBeLessThanOrEqual(dock.y);

@@ -5,16 +5,6 @@ import { recallWords } from '../../../src/ui/words/sections/recall.ts';
 import { setDay, test } from '../fixtures.ts';
 import { HostTerminal } from '../host-terminal.ts';
 
-test('a known command is asked for by what it does, and one click away', async ({ page }) => {
-  await page.goto('/en/self-healing/');
-  const known = page.locator('[data-step="kill-one"] .recall_recall').filter({ hasText: 'List the tasks of web' });
-  await expect(known.locator('[data-run]')).toBeHidden();
-  await known.getByText(recallWords.en.show).click();
-  await known.getByRole('button', { name: 'Run' }).click();
-  const manager = new HostTerminal(page, 'swarm-manager');
-  await expect.poll(() => manager.text()).toContain('docker service ps web');
-});
-
 test(
   'a lesson that is begun on another day opens with a reason and commands of the one before',
   { tag: '@full' },
@@ -38,12 +28,13 @@ test(
 );
 
 test('a command that is typed from memory gets a tick, until it is undone', async ({ page }) => {
-  await page.goto('/en/self-healing/');
-  const known = page.locator('[data-step="kill-one"] .recall_recall').filter({ hasText: 'List the tasks of web' });
+  await page.goto('/en/rebalancing/#scale-trick');
+  const known = page.locator('[data-step="scale-trick"]').getByRole('group', { name: recallWords.en.fromMemory });
   const manager = new HostTerminal(page, 'swarm-manager');
   await manager.enter();
-  await manager.run('docker service ps wbe');
-  await manager.run('docker service ps --no-trunc web');
+  await manager.run('docker service scale wbe=1');
+  await expect(known.locator('.recall_recalled')).toBeHidden();
+  await manager.run('docker service scale -d web=1');
   await expect(known.locator('.recall_recalled')).toBeVisible();
   await page.locator('.time_undo:visible').click();
   await manager.run('hostname');

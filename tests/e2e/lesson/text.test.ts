@@ -7,10 +7,10 @@ import { labTime } from '../fixtures.ts';
 
 /* Questions about causes, folded notes and listings. */
 
-/** Runs a step's commands in order, including those that it asks for from memory. */
+/** Runs a step's commands in order, including those with blanks. */
 async function runCommands(step: Locator): Promise<void> {
   await step.locator('[data-run]').first().click();
-  for (const summary of await step.locator('.recall_recall > summary').all()) await summary.click();
+  for (const summary of await step.locator('.blanks_whole > summary').all()) await summary.click();
   for (const button of (await step.locator('[data-run]').all()).slice(1)) await button.click();
 }
 

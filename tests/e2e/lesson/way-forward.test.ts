@@ -33,7 +33,7 @@ test('the text moves on to the command that is left and the explanation, and the
   // The shortcut gives way to the next step's title.
   await expect(button.locator('.dock_step-title')).toBeInViewport({ ratio: 1 });
   await expect(
-    page.locator('.lesson-text_step[data-now] > :is(.command-block_cmd, .recall_recall)').nth(1),
+    page.locator('.lesson-text_step[data-now] > :is(.command-block_cmd, .blanks_blanks)').nth(1),
   ).toBeInViewport({ ratio: 0.99 });
   await manager.run('docker service ls');
   await expect(page.locator('[data-step="replicated"] > .lesson-text_afterwards > :last-child')).toBeInViewport();

@@ -36,8 +36,10 @@ export function summaryOf(step: StepDocument) {
 }
 
 /** The paragraphs and commands of a step's hints. */
-export function hintSummaryOf({ hint, secondHint }: Step, language: Language) {
-  const nodes = [hint, secondHint].flatMap((text) => parseText(text?.[language] ?? ''));
+export function hintSummaryOf(step: Step, language: Language) {
+  const nodes = (step.faults ?? [step])
+    .flatMap(({ hint, secondHint }) => [hint, secondHint])
+    .flatMap((text) => parseText(text?.[language] ?? ''));
   return { text: paragraphs(nodes), runs: allNodes(nodes).filter((node) => node.type === 'command') };
 }
 

@@ -27,6 +27,7 @@ function textsOf(step: Step): Text[] {
     step.title,
     step.goal,
     ...captionsOf(step),
+    ...(step.faults ?? []).flatMap(({ cause }) => cause ?? []),
     ...questions.flatMap((each) => [each.question, each.reason, ...Object.values(each.options)]),
     ...(step.nearMisses ?? []).flatMap((miss) => miss.message ?? []),
   ];
@@ -207,8 +208,7 @@ describeLessons(({ lesson, texts: documents }) => {
     // The first lesson ends with the swarm's recovery, which the learner only has to watch.
     if (lesson.project) return expect(lesson.steps.filter(({ own }) => !own)).toEqual([]);
     if (lesson.kind || lesson.capstone || lesson.id === 'first-swarm') return;
-    expect(lesson.steps.filter((step) => step.own).map(({ id }) => id)).toEqual(['on-your-own']);
-    expect(lesson.steps.at(-1)?.id).toBe('on-your-own');
+    expect(lesson.steps.at(-1)?.own).toBe(true);
   });
 });
 
