@@ -52,7 +52,7 @@ test('visitors keep getting answers through a power cut, and the captions follow
 
   // On a phone, a node's two tasks share a row, so that the buttons below them stay in place.
   const size = page.viewportSize()!;
-  await page.setViewportSize({ width: 390, height: 740 });
+  await page.setViewportSize({ width: 320, height: 740 });
   const rowsOfTasks = () =>
     runningTasks(page).evaluateAll((tasks) => new Set(tasks.map((task) => task.getBoundingClientRect().top)).size);
   await expect.poll(rowsOfTasks).toBe(2);
