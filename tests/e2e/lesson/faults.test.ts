@@ -23,7 +23,7 @@ test("a teacher's fault outlasts a reload and starting over, and has its own hin
   const expected = [`fault payments ${fault}`, fault];
   await page.goto('/en/secrets/?fault=3#payments');
   expect(await faultsOn(page)).toEqual(expected);
-  await page.goto('/en/secrets/');
+  await page.goto('/en/secrets/#payments');
   expect(await faultsOn(page)).toEqual(expected);
   await page.evaluate(() => document.labPage!.lesson!.restartStep());
   expect(await faultsOn(page)).toEqual(expected);

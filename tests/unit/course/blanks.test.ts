@@ -13,10 +13,10 @@ const withBlock = (info: string, content: string) => ({
 const blocksOf = async (info: string, content: string) =>
   nodesOf((await readSample(withBlock(info, content))).document).filter(({ type }) => /command|listing/.test(type));
 
-test('a template gives back the texts and the choices that it was made of', () => {
+test('a template gives back the texts and the choices that it was made of', async () => {
   const word = fc.stringMatching(/^[a-z0-9=,/'"$|-]{1,8}$/);
   const pair = fc.tuple(fc.stringMatching(/^[a-z |\n-]{0,8}$/), fc.uniqueArray(word, { minLength: 2, maxLength: 4 }));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(pair), (pairs) => {
       const written = (values: string[]): string => values.map((each) => each.replaceAll('|', '\\|')).join('|');
       const template = pairs.map(([before, values]) => `${before}[[${written(values)}]]`).join('');
@@ -51,7 +51,7 @@ describe('in MDX', () => {
   });
 
   test('the host and a listing can be left open too', async () => {
-    const run = `${fenced('sh run host=swarm-worker1 choose-host', 'docker ps')}`;
+    const run = fenced('sh run host=swarm-worker1 choose-host', 'docker ps');
     const content = 'deploy:\n  [[replicas|scale]]: 2';
     expect(await blocksOf('yaml blanks', `${content}\n\`\`\`\n\n${run.slice(0, -4)}`)).toMatchObject([
       { text: 'deploy:\n  replicas: 2', template: content },
