@@ -1,5 +1,6 @@
 import type { View } from '../../lab/index.ts';
 import type { HostRow } from './map/model/hosts.ts';
+import type { Workload } from './map/model/workloads.ts';
 
 /* Views without what the learner has to find out in the terminal. */
 
@@ -26,3 +27,12 @@ export const withoutFates = (row: HostRow): HostRow => ({
     each.glyph === 'orphaned' && row.host.powered ? { ...each, look: 'unknown' } : each,
   ),
 });
+
+/** Hides whether a node that is Down has lost its power, its engine or its cable. */
+export function withoutTrouble(row: HostRow): HostRow {
+  if (row.status?.glyph !== 'down') return row;
+  const workloads = row.workloads.map((each): Workload =>
+    each.glyph === 'orphaned' ? { ...each, look: 'unknown' } : each,
+  );
+  return { ...row, trouble: undefined, isUnexplained: true, workloads };
+}

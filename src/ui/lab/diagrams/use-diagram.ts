@@ -3,7 +3,7 @@ import { useEffect, useMemo, useState } from 'preact/hooks';
 import { usualDiagram } from '../../../lab/details/usual-diagram.ts';
 import type { DiagramName, View } from '../../../lab/index.ts';
 import { useLab } from '../context.tsx';
-import { withoutFates, withoutTaskErrors } from '../hidden-causes.ts';
+import { withoutFates, withoutTaskErrors, withoutTrouble } from '../hidden-causes.ts';
 import type { LabPage } from '../lab-page.ts';
 import { partsOf } from '../map/model/code.ts';
 import { hostRows, mostPanels } from '../map/model/hosts.ts';
@@ -14,7 +14,7 @@ import { loadDiagram } from '../environment.ts';
 import { useFault } from './use-fault.ts';
 import { usePicture, type ShownDiagram } from './use-picture.ts';
 import { useStepCaption } from './use-step-caption.ts';
-import { reasonToWithhold } from './withheld.ts';
+import { hidesTrouble, reasonToWithhold } from './withheld.ts';
 
 /** Draws the page's diagram for an element. While that is out of sight, nothing is loaded, read or drawn. */
 export function useDiagram(element: RefObject<HTMLElement>, present: View | undefined): ShownDiagram | undefined {
@@ -44,14 +44,16 @@ export function useDiagram(element: RefObject<HTMLElement>, present: View | unde
   // The author's focus goes with the author's diagram.
   const isAuthors = name === (diagrams.preset ?? diagrams.step?.diagram ?? present?.drill?.diagram ?? name);
   const focus = isAuthors ? (diagrams.focus ?? present?.drill?.focus) : undefined;
+  const isUnexplained = hidesTrouble(page);
   const scene = useMemo(() => {
     if (!isShown) return undefined;
     const whole = still ? page.asShown(still.view) : withheld === 'cause' ? withoutTaskErrors(present) : present;
     const view = withoutLeftovers(whole, focus ?? []);
     const request = requestOf(view, subject, command);
+    const hosts = withheld ? hostRows(view, t).map(withoutFates) : hostRows(view, t);
     return {
       view,
-      hosts: withheld ? hostRows(view, t).map(withoutFates) : hostRows(view, t),
+      hosts: isUnexplained ? hosts.map(withoutTrouble) : hosts,
       details,
       history: drawn.history,
       subject,
@@ -69,6 +71,7 @@ export function useDiagram(element: RefObject<HTMLElement>, present: View | unde
     since,
     page,
     withheld,
+    isUnexplained,
     present,
     details,
     subject,

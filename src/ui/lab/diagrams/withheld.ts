@@ -9,3 +9,7 @@ export function reasonToWithhold(page: LabPage): 'cause' | 'prediction' | undefi
   const isOpen = Object.keys(step.predictions ?? {}).some((id) => awaitsPrediction(page, step.id, id));
   return isOpen ? 'prediction' : undefined;
 }
+
+/** Whether the reason why a node is Down may be the very fault that the learner has to find. */
+export const hidesTrouble = ({ diagrams }: LabPage): boolean =>
+  diagrams.hidesCause.value && diagrams.step?.faults !== undefined;

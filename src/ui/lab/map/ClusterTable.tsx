@@ -16,15 +16,18 @@ import { VisitorStrip } from './visitors/VisitorStrip.tsx';
 import { aboutTask } from '../why/subjects.ts';
 import { WhyButton } from '../why/WhyButton.tsx';
 import { useLab } from '../context.tsx';
-import { withoutTaskErrors } from '../hidden-causes.ts';
+import { hidesTrouble } from '../diagrams/withheld.ts';
+import { withoutTaskErrors, withoutTrouble } from '../hidden-causes.ts';
 import { WhyPins } from '../why/WhyPins.tsx';
 import * as css from './cluster-table.module.css';
 
 /** The cluster as a table: the same rows as on the map, in the same order and the same words. */
 export default function ClusterTable(props: { view: View; palette: Palette; t: Messages }): JSX.Element {
   const { palette, t } = props;
-  const { why, diagrams } = useLab();
+  const page = useLab();
+  const { why, diagrams } = page;
   const view = diagrams.hidesCause.value ? withoutTaskErrors(props.view) : props.view;
+  const hosts = hidesTrouble(page) ? hostRows(view, t).map(withoutTrouble) : hostRows(view, t);
   const services = viewsBySwarm(view).flatMap(({ swarm }) => Object.values(swarm?.services ?? {}));
   const waiting = viewsBySwarm(view).flatMap((each) => withoutNode(each, t));
   return (
@@ -43,7 +46,7 @@ export default function ClusterTable(props: { view: View; palette: Palette; t: M
           </tr>
         </thead>
         {waiting.length > 0 && <Group name="—" state={t.unassigned} tasks={waiting} view={view} t={t} />}
-        {hostRows(view, t).map((row) => (
+        {hosts.map((row) => (
           <Group key={row.name} name={row.name} state={wordsOf(view, row, t)} tasks={row.tasks} view={view} t={t}>
             <div class={css.controls}>
               <HostAction row={row} t={t} />

@@ -22,7 +22,7 @@ interface Props {
 /** The one button that a host shows: whatever undoes its fault, or else what the step needs. */
 export function HostAction({ row, t }: Props): JSX.Element | null {
   const page = useLiveLab();
-  if (!page) return null;
+  if (!page || row.isUnexplained) return null;
   const action = !row.host.powered ? 'power' : needsPluggingIn(row.view, row.name) ? 'cable' : neededAction(page);
   return action && !page.lab.isReadOnly ? <Control kind={action} {...{ row, t }} /> : null;
 }

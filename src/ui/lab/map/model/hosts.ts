@@ -32,6 +32,8 @@ export interface HostRow {
   manager: Mark | undefined;
   /** The reason why the host does not take part, by the name of its message. */
   trouble: 'poweredOff' | 'diskLost' | 'engineStopped' | 'unplugged' | 'leftSwarm' | undefined;
+  /** It's Down, and the learner has to find out why. Only its menu tells. */
+  isUnexplained?: true;
   /** Each slot's present task, followed by its past ones. */
   tasks: TaskRow[];
   /** The running containers that don't belong to a task, such as those from `docker run`. */
