@@ -5,6 +5,17 @@ highlights: [--replicas, --mode global]
 hosts: [swarm-manager, swarm-worker1, swarm-worker2, swarm-worker3]
 swarm: [swarm-manager, swarm-worker1, swarm-worker2]
 
+revisions:
+  - [replicated, scale-up, to-zero, global, new-node, switch-mode, on-your-own]
+
+removed:
+  on-your-own:
+    title: { en: Choose the right modes, ko: 알맞은 모드 고르기 }
+    checks:
+      - { all: [{ service: agent, mode: global }, { tasks: agent, per-active-node: 1 }] }
+      - { service: api, running: 5 }
+    replacedBy: three-owners
+
 steps:
   replicated:
     diagram: replicas
@@ -95,25 +106,68 @@ steps:
         run: docker service update --mode global myweb
         mark: unknown flag
 
-  on-your-own:
+  three-owners:
     diagram: replicas
-    focus: [agent, api]
+    focus: [agent, api, mailer]
     own: true
+    diagnosis: true
     variants:
-      - { agent: monitor, api: orders, 5: 4, five: four }
+      - { agent: monitor, api: orders, 5: 7, five: seven }
       - { agent: probe, api: search, 5: 6, five: six }
     setup:
       - visitors: off
       - docker service ls -q | xargs -r docker service rm; sleep 3
     checks:
-      # Their usual words would give the modes away.
-      - { id: everywhere, all: [{ service: agent, mode: global }, { tasks: agent, per-active-node: 1 }] }
-      - { id: enough, service: api, running: 5 }
-      - { service: api, repository: nginx, quiet: true, since: 2 }
-      - { service: agent, repository: nginx, quiet: true, since: 2 }
-    solution:
-      - docker service create --name agent --mode global nginx
-      - docker service create --name api --replicas 5 nginx
+      # One line for each service would say which one is wrong.
+      - id: suited
+        all:
+          - { service: agent, mode: global }
+          - { tasks: agent, per-active-node: 1 }
+          - { service: api, mode: replicated, running: 5 }
+          - { service: mailer, mode: replicated, running: 1 }
+      - id: settings
+        all:
+          - { service: agent, repository: nginx, env: WARN_AT=90 }
+          - { service: api, repository: nginx, publish: 8080:80 }
+          - { service: mailer, repository: nginx, env: SEND_AT=7 }
+        quiet: true
+    faults:
+      counted-agent:
+        setup:
+          - docker service create -d --name agent -e WARN_AT=90 --replicas 4 nginx
+          - docker service create -d --name api -p 8080:80 --replicas 5 nginx
+          - docker service create -d --name mailer -e SEND_AT=7 nginx
+          - until:
+              {
+                all:
+                  [{ service: agent, running: all }, { service: api, running: all }, { service: mailer, running: all }],
+              }
+        solution:
+          - docker service rm agent && docker service create --name agent -e WARN_AT=90 --mode global nginx
+      global-api:
+        setup:
+          - docker service create -d --name agent -e WARN_AT=90 --mode global nginx
+          - docker service create -d --name api -p 8080:80 --mode global nginx
+          - docker service create -d --name mailer -e SEND_AT=7 nginx
+          - until:
+              {
+                all:
+                  [{ service: agent, running: all }, { service: api, running: all }, { service: mailer, running: all }],
+              }
+        solution:
+          - docker service rm api && docker service create --name api -p 8080:80 --replicas 5 nginx
+      global-mailer:
+        setup:
+          - docker service create -d --name agent -e WARN_AT=90 --mode global nginx
+          - docker service create -d --name api -p 8080:80 --replicas 5 nginx
+          - docker service create -d --name mailer -e SEND_AT=7 --mode global nginx
+          - until:
+              {
+                all:
+                  [{ service: agent, running: all }, { service: api, running: all }, { service: mailer, running: all }],
+              }
+        solution:
+          - docker service rm mailer && docker service create --name mailer -e SEND_AT=7 nginx
 
 experiments:
   coming-and-going:

@@ -174,6 +174,9 @@ switch-mode:
         en: myweb is in replicated mode, but it should be global.
         ko: myweb은 replicated 모드예요. global 모드여야 해요.
     - actions:
+        - docker service rm myweb && docker service create --name myweb --mode global -p 8080:80 nginx
+      unmet: { service: myweb, reachable-on: 80 }
+    - actions:
         - docker service create --name myweb --mode global nginx
       unmet: { service: myweb, mode: global }
       diagnosis: name-taken
@@ -195,21 +198,58 @@ switch-mode:
       stderr: name conflicts with an existing object
       exit: 1
 
-on-your-own:
+three-owners/counted-agent:
   alternatives:
-    - - docker service create -d --name api nginx
-      - docker service create -d --name agent --mode global nginx
+    - - docker service rm agent
+      - docker service create -d --mode=global --env WARN_AT=90 --name agent nginx:latest
+  nearMisses:
+    - actions:
+        - docker service scale agent=5
+      unmet: suited
+    - actions:
+        - docker service rm agent && docker service create --name agent -e WARN_AT=90 --mode global --constraint node.role==worker nginx
+      unmet: suited
+    - actions:
+        - docker service rm agent && docker service create --name agent --mode global nginx
+      unmet: settings
+  expects:
+    - at: start
+      run: docker service ls -f name=agent --format '{{.Mode}} {{.Replicas}}'
+      stdout: replicated 4/4
+    - at: start
+      run: docker service inspect --pretty agent | grep Env
+      stdout: WARN_AT=90
+
+three-owners/global-api:
+  alternatives:
+    - - docker service rm api
+      - docker service create -d --name api -p 8080:80 nginx
       - docker service scale api=5
   nearMisses:
     - actions:
-        - docker service create --name agent --mode global --constraint node.role==worker nginx
-        - docker service create --name api --replicas 5 nginx
-      unmet: everywhere
+        - docker service scale api=5
+      unmet: suited
     - actions:
-        - docker service create --name agent --replicas 4 nginx
-        - docker service create --name api --replicas 5 nginx
-      unmet: everywhere
+        - docker service rm api && docker service create --name api -p 8080:80 nginx
+      unmet: suited
     - actions:
-        - docker service create -d --name agent --mode global nginx
-        - docker service create -d --name api --replicas 5 redis
-      unmet: { service: api, repository: nginx }
+        - docker service rm api && docker service create --name api --replicas 5 nginx
+      unmet: settings
+    - actions:
+        - docker service rm api && docker service create --name api -p 8080:80 --replicas 5 redis
+      unmet: settings
+
+three-owners/global-mailer:
+  nearMisses:
+    - actions:
+        - docker service scale mailer=1
+      unmet: suited
+    - actions:
+        - docker service rm mailer
+      unmet: suited
+    - actions:
+        - docker service rm mailer && docker service create --name mailer -e SEND_AT=7 --replicas 2 nginx
+      unmet: suited
+    - actions:
+        - docker service rm mailer && docker service create --name mailer nginx
+      unmet: settings

@@ -167,3 +167,19 @@ export async function compose(devtools: CDPSession, stages: readonly string[]): 
     });
   await devtools.send('Input.insertText', { text: stages.at(-1) ?? '' });
 }
+
+/** Types the repair of whichever fault the last step of the page's lesson has drawn. Returns its commands. */
+export async function repairFault(page: Page, terminal: HostTerminal): Promise<string[]> {
+  const solution = await page.waitForFunction(
+    () => {
+      const runner = document.labPage?.lesson;
+      const step = runner?.lesson.steps.at(-1);
+      return step && runner!.resultsOf(step.id) && step.solution;
+    },
+    undefined,
+    labTime,
+  );
+  const lines = (await solution.jsonValue()) as string[];
+  for (const line of lines) await terminal.run(line);
+  return lines;
+}

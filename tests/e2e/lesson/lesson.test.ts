@@ -3,7 +3,7 @@ import { common as en } from '../../../src/ui/words/en/index.ts';
 import { cheatSheetWords } from '../../../src/ui/words/sections/cheat-sheet.ts';
 import { test } from '../fixtures.ts';
 import { chooseInDock, dockOf, goOn } from '../goal-dock.ts';
-import { HostTerminal, openLesson, sharedLesson } from '../host-terminal.ts';
+import { HostTerminal, openLesson, repairFault, sharedLesson } from '../host-terminal.ts';
 import { chooseSpeed, setSpeed, pressInLabMenu } from '../lab-menus.ts';
 
 const stepOf = (page: Page, id: string): Locator => page.locator(`[data-step="${id}"]`);
@@ -71,15 +71,9 @@ test('the whole lesson, done by typing', { tag: '@full' }, async ({ page }) => {
   await manager.run('docker service rm myweb && docker service create --name myweb --mode global -p 80:80 nginx');
   await finish(page, 'switch-mode');
 
-  await expect(stepOf(page, 'on-your-own').locator('[data-run]')).toHaveCount(0);
-  await expect(dockOf(page).locator('.goal_checks li:visible')).toHaveCount(2);
-  // A low window folds the list.
-  await page.setViewportSize({ width: 1280, height: 600 });
-  await dockOf(page).getByRole('button', { name: en.bothChecks }).click();
-  await expect(dockOf(page).locator('.goal_checks small:visible')).toHaveCount(2);
-  await manager.run('docker service create --name agent --mode global nginx');
-  await manager.run('docker service create --name api --replicas 5 nginx');
-  await expect(goalOf(page, 'on-your-own')).toHaveClass(/_met\b/);
+  await expect(stepOf(page, 'three-owners').locator('[data-run]')).toHaveCount(0);
+  await repairFault(page, manager);
+  await expect(goalOf(page, 'three-owners')).toHaveClass(/_met\b/);
   await expect(page.getByRole('complementary', { name: cheatSheetWords.en.learnt })).toBeVisible();
 });
 

@@ -6,7 +6,7 @@ import { violations } from '../../support/axe.ts';
 import { readLesson } from '../../support/content.ts';
 import { test } from '../fixtures.ts';
 import { dockOf, forwardButton, goOn, readToEnd } from '../goal-dock.ts';
-import { HostTerminal, openLesson } from '../host-terminal.ts';
+import { HostTerminal, openLesson, repairFault } from '../host-terminal.ts';
 import { haveSolved } from '../stored-progress.ts';
 
 /* The one button of a solved step, and the moments at the end of a lesson, a part and the course. */
@@ -66,13 +66,12 @@ for (const [milestone, solved, title] of [
   ['course', Object.keys(lessons), finish.titles.course],
 ] as const)
   test(`finishing a ${milestone} has a moment of its own`, { tag: '@full' }, async ({ page }) => {
-    await haveSolved(page, solved, ['service-modes/on-your-own']);
-    const manager = await openLesson(page, 'en', '#on-your-own');
+    await haveSolved(page, solved, ['service-modes/three-owners']);
+    const manager = await openLesson(page, 'en', '#three-owners');
     await manager.enter();
     const card = page.locator('.finish_finish-card');
     await expect(card).toBeHidden();
-    await manager.run('docker service create -d --name agent --mode global nginx');
-    await manager.run('docker service create -d --name api --replicas 5 nginx');
+    await repairFault(page, manager);
     await readToEnd(page);
     await expect(dockOf(page)).toContainText(en.lessonDone);
     await expect(card.getByRole('heading', { level: 2 })).toHaveText(title);
@@ -90,7 +89,7 @@ test('lesson 0 earns a hexagon of its own', { tag: '@full' }, async ({ page }) =
 
 test('a lesson with a skipped step is finished at that step', { tag: '@full' }, async ({ page }) => {
   await haveSolved(page, ['service-modes'], ['service-modes/scale-up']);
-  await openLesson(page, 'en', '#on-your-own');
+  await openLesson(page, 'en', '#three-owners');
   const card = page.locator('.finish_finish-card');
   await expect(card).toContainText(finish.titles.steps);
   await card.getByRole('link').click();

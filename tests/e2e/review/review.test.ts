@@ -2,7 +2,7 @@ import { expect } from '@playwright/test';
 import { review } from '../../../src/features/review/words/en/review.ts';
 import { setDay, test } from '../fixtures.ts';
 import { forwardButton, readToEnd } from '../goal-dock.ts';
-import { HostTerminal } from '../host-terminal.ts';
+import { HostTerminal, repairFault } from '../host-terminal.ts';
 
 test('a finished lesson comes back for review with other names, which leaves the lesson as it was', async ({
   page,
@@ -10,15 +10,17 @@ test('a finished lesson comes back for review with other names, which leaves the
   const manager = new HostTerminal(page, 'swarm-manager');
   const solve = async (everywhere: string, replicated: string, replicas: number): Promise<void> => {
     await manager.expectPrompt();
-    await manager.run(`docker service create -d --name ${everywhere} --mode global nginx`);
-    await manager.run(`docker service create -d --name ${replicated} --replicas ${replicas} nginx`);
+    await repairFault(page, manager);
+    const services = await manager.output("docker service ls --format '{{.Name}} {{.Replicas}}'");
+    expect(services).toContain(`${everywhere} 4/4`);
+    expect(services).toContain(`${replicated} ${replicas}/${replicas}`);
     await expect(page.locator('.lesson-text_ending')).toBeVisible();
   };
   const progress = () => page.evaluate(() => localStorage.getItem('swarmbox:progress:service-modes'));
   const due = page.locator('.front-page_review-due');
 
   await setDay(page, '2027-01-13');
-  await page.goto('/en/service-modes/#on-your-own');
+  await page.goto('/en/service-modes/#three-owners');
   await solve('agent', 'api', 5);
   await manager.run('echo in the lesson');
   await page.goto('/en/');
@@ -35,7 +37,7 @@ test('a finished lesson comes back for review with other names, which leaves the
   // As in a lesson, nothing comes after the goal.
   await expect(page.locator('.lesson-text_step > :last-child .goal_goal')).toBeVisible();
   await page.getByRole('button', { name: 'Hint' }).click();
-  await solve('monitor', 'orders', 4);
+  await solve('monitor', 'orders', 7);
   await expect(page.locator('.lesson-text_ending')).toContainText('this task will come back tomorrow');
   await readToEnd(page);
   await expect(forwardButton(page)).toHaveAccessibleName(review.back);
@@ -44,7 +46,7 @@ test('a finished lesson comes back for review with other names, which leaves the
 
   await page.goto('/en/review/service-modes/');
   await expect(page.locator('.lesson-text_step')).toContainText('it takes six copies');
-  await expect(page.locator('.dock_dock')).toContainText('Create probe and search');
+  await expect(page.locator('.dock_dock')).toContainText('Find which of probe, search and mailer');
 
   expect(await progress()).toBe(before);
   await page.goto('/en/service-modes/');

@@ -7,7 +7,7 @@ import { cheatSheetWords } from '../../../src/ui/words/sections/cheat-sheet.ts';
 import { common as en } from '../../../src/ui/words/en/index.ts';
 import { test } from '../fixtures.ts';
 import { readToEnd } from '../goal-dock.ts';
-import { openLesson } from '../host-terminal.ts';
+import { openLesson, repairFault } from '../host-terminal.ts';
 import { chooseSpeed } from '../lab-menus.ts';
 import { expectStored } from '../stored-labs.ts';
 
@@ -89,12 +89,11 @@ for (const size of [
       const showTerminal = (): Promise<void> =>
         page.getByRole('navigation', { name: en.views }).getByText(en.lab).click();
       const card = page.getByRole('complementary', { name: cheatSheetWords.en.learnt });
-      const manager = await openLesson(page, 'en', '#on-your-own');
+      const manager = await openLesson(page, 'en', '#three-owners');
       if (phone) await showTerminal();
       await manager.enter();
       await expect(card).toBeHidden();
-      await manager.run('docker service create -d --name agent --mode global nginx');
-      await manager.run('docker service create -d --name api --replicas 5 nginx');
+      await repairFault(page, manager);
       await readToEnd(page);
       // The lesson's other steps are still to do.
       await expect(page.locator('.finish_finish-card.unfinished')).toBeInViewport();
