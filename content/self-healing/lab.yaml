@@ -1,7 +1,25 @@
 # yaml-language-server: $schema=../../public/schemas/lesson.json
 number: 4
-minutes: 15
-highlights: [rm -f, service ps]
+minutes: 14
+highlights: [rm -f, service ps, service logs]
+
+revisions:
+  - [kill-one, how-it-died, slower, crash-loop, exits-zero, on-your-own]
+
+removed:
+  slower:
+    title: { en: Change the restart delay, ko: 재시작 간격 바꾸기 }
+    checks:
+      - { service: web, restart-delay: 15s }
+      - seen: { tasks: web, restarting: true, for: 12s }
+      - { service: web, running: 3 }
+    replacedBy: crash-loop
+
+  on-your-own:
+    title: { en: Slow down the restarts, ko: 재시작 속도 직접 늦추기 }
+    checks:
+      - { service: flaky, restart-delay: 20s }
+    replacedBy: not-back
 
 setup:
   - docker service create -d --name web --replicas 3 nginx:1.25
@@ -39,18 +57,6 @@ steps:
         mark: Complete|Failed
         columns: [NAME, CURRENT STATE, ERROR]
 
-  slower:
-    diagram: replicas
-    focus: web
-    checks:
-      - { service: web, restart-delay: 15s }
-      # With the default delay, a new task waits for five seconds.
-      - id: new-task-web
-        seen: { tasks: web, restarting: true, for: 12s }
-      - { service: web, running: 3 }
-    conditions:
-      delay-set: { service: web, restart-delay: 15s, running: 3 }
-
   crash-loop:
     diagram: history
     focus: loop
@@ -60,7 +66,8 @@ steps:
       - docker service create -d --name loop demo/web:2.0-crash
       - until: { tasks: loop, failed: 2 }
       - docker service ps loop
-      - docker service update -d --restart-condition on-failure --restart-max-attempts 3 loop
+      - docker service logs loop
+      - docker service update -d --restart-delay 2s --restart-condition on-failure --restart-max-attempts 3 loop
     outputs:
       rested:
         run: docker service ps loop
@@ -87,34 +94,70 @@ steps:
         mark: Complete
         columns: [NAME, CURRENT STATE, ERROR]
 
-  on-your-own:
-    diagram: history
-    focus: flaky
+  not-back:
+    diagram: replicas
+    focus: cache
     own: true
-    variants:
-      - { flaky: cart, 20: 45 }
-      - { flaky: search, 20: 30 }
+    diagnosis: true
     setup:
       - docker service ls -q | xargs -r docker service rm; sleep 3
-      - docker service create -d --name flaky demo/web:2.0-crash
-      - sleep 20
     checks:
-      - { service: flaky, restart-delay: 20s }
+      - { id: up, service: cache, running: 1, stable-for: 5s }
+      # Listed from the start, it would say whether the policy is the cause.
       - {
-          id: keeps-trying,
-          all:
-            [
-              { seen: { tasks: flaky, restarting: true, for: 18s } },
-              { service: flaky, restart-max-attempts: 0 },
-              {
-                run: "docker service inspect -f '{{.Spec.TaskTemplate.RestartPolicy.Condition}}' flaky | grep -v none",
-              },
-            ],
+          id: heals,
+          service: cache,
+          restart-condition: any,
+          restart-max-attempts: 0,
+          restart-delay: '<= 10s',
           quiet: true,
-          since: 2,
         }
-    solution:
-      - docker service update -d --restart-delay 20s flaky
+      - { service: cache, repository: redis, quiet: true }
+      - id: serves
+        run: docker service logs --raw $(docker service ps -q -f desired-state=running cache) 2>&1 | grep -qi redis
+        quiet: true
+    faults:
+      clean-exit:
+        setup:
+          - docker service create -d --name cache --restart-condition on-failure redis
+          - until: { service: cache, running: 1 }
+          - host: '@cache'
+            run: docker stop $(docker ps -q -f name=cache)
+          - sleep 20
+        solution:
+          - docker service update --restart-condition any cache
+      gave-up:
+        setup:
+          - docker service create -d --name cache --restart-max-attempts 2 redis
+          - until: { service: cache, running: 1 }
+          - host: '@cache'
+            run: docker kill $(docker ps -q -f name=cache)
+          - sleep 8
+          - until: { service: cache, running: 1 }
+          - host: '@cache'
+            run: docker kill $(docker ps -q -f name=cache)
+          - sleep 8
+          - until: { service: cache, running: 1 }
+          - host: '@cache'
+            run: docker kill $(docker ps -q -f name=cache)
+          - sleep 20
+        solution:
+          - docker service update --restart-max-attempts 0 cache
+      long-delay:
+        setup:
+          - docker service create -d --name cache --restart-delay 30m redis
+          - until: { service: cache, running: 1 }
+          - host: '@cache'
+            run: docker kill $(docker ps -q -f name=cache)
+          - sleep 60
+        solution:
+          - docker service update --restart-delay 5s cache
+      bad-command:
+        setup:
+          - docker service create -d --name cache redis redis-sever
+          - sleep 20
+        solution:
+          - docker service update --args redis-server cache
 
 experiments:
   restart-policy:

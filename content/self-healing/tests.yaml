@@ -77,49 +77,6 @@ how-it-died:
       stdout: |
         2
 
-slower:
-  alternatives:
-    - - docker service update --restart-delay 15000ms web
-      - host: swarm-worker1
-        run: docker kill $(docker ps -q -f name=web)
-    - - docker service update -d --restart-delay 0m15s web
-      - until: { service: web, running: 3 }
-      - host: swarm-worker2
-        run: docker rm -f $(docker ps -q -f name=web)
-  nearMisses:
-    - actions:
-        - docker service update --restart-delay 15 web
-        - docker rm -f $(docker ps -q -f name=web)
-      unmet: { service: web, restart-delay: 15s }
-      message:
-        en: web's restart delay is 5s, but it should be 15s.
-        ko: web의 재시작 간격은 지금 5s예요. 15s여야 해요.
-      diagnosis: unit-missing
-    - actions:
-        - docker service update --restart-delay 15s web
-      unmet: new-task-web
-      message:
-        en: Once the delay is set, remove a container and wait for its replacement.
-        ko: 간격을 바꾼 다음 컨테이너를 하나 지우고 기다리세요.
-    - actions:
-        - docker rm -f $(docker ps -q -f name=web)
-        - sleep 8
-        - docker service update --restart-delay 15s web
-      unmet: new-task-web
-  expects:
-    - at: start
-      run: docker service update --restart-delay 15 web
-      stderr: 'invalid argument "15" for "--restart-delay" flag: time: missing unit in duration "15"'
-      exit: 125
-    - at: start
-      run: docker service update --restart-delay 15s web >/dev/null; docker service ps --format '{{.DesiredState}} {{.CurrentState}}' web
-      stdout: Shutdown Shutdown
-    - at: start
-      run: docker service update --restart-delay 15s web >/dev/null; docker rm -f $(docker ps -q -f name=web) >/dev/null; sleep 12; docker service ls --format '{{.Replicas}}'; sleep 5; docker service ls --format '{{.Replicas}}'
-      stdout: |
-        2/3
-        3/3
-
 crash-loop:
   alternatives:
     - - docker service create -d --name loop --restart-condition on-failure --restart-max-attempts 3 demo/web:2.0-crash
@@ -144,7 +101,22 @@ crash-loop:
       message:
         en: There's no service named loop.
         ko: loop 서비스가 없어요.
+    - actions:
+        - docker service create -d --name loop demo/web:2.0-crash
+        - docker service update -d --restart-delay 2 --restart-condition on-failure --restart-max-attempts 3 loop
+      unmet: { tasks: loop, stopped: true }
+      diagnosis: unit-missing
+    - actions:
+        - docker service create -d --name loop demo/web:2.0-crash
+        - docker service update -d --restart-delay 2s --restart-condition always --restart-max-attempts 3 loop
+      unmet: { tasks: loop, stopped: true }
+    - actions:
+        - docker service create -d --name loop demo/web:2.0-crash
+        - docker service update -d --restart-delay 2s --restart-condition on-failure --restart-max-attempts 0 loop
+      unmet: { tasks: loop, stopped: true }
   expects:
+    - run: docker service inspect loop | grep -A 3 RestartPolicy
+      stdout: '"Delay": 2000000000,'
     - run: docker service ps -q loop | wc -l
       stdout: |
         4
@@ -184,22 +156,68 @@ exits-zero:
         - docker service scale -d shell=0
       unmet: { service: shell, replicas: '>= 1' }
 
-on-your-own:
+not-back/clean-exit:
   alternatives:
-    - - docker service update --restart-delay 20s flaky
-    - - docker service rm flaky
-      - docker service create -d --name flaky --restart-delay 20s demo/web:2.0-crash
+    - - docker service rm cache
+      - docker service create -d --name cache redis
   nearMisses:
     - actions:
-        - docker service update -d --update-delay 20s flaky
-      unmet: { service: flaky, restart-delay: 20s }
+        - docker service update --force cache
+      unmet: heals
     - actions:
-        - docker service update -d --restart-delay 20 flaky
-      unmet: { service: flaky, restart-delay: 20s }
+        - docker service update -d --restart-condition none cache
+      unmet: heals
+    - actions:
+        - docker service update -d --restart-condition any --image nginx cache
+      unmet: { service: cache, repository: redis }
+  expects:
+    - at: start
+      run: docker service ps --format '{{.CurrentState}}' cache | cut -d' ' -f1 | xargs
+      stdout: |
+        Complete
+
+not-back/gave-up:
+  nearMisses:
+    - actions:
+        - docker service update --restart-max-attempts 10 cache
+      unmet: heals
+    - actions:
+        - docker service update -d --force cache
+      unmet: heals
+  expects:
+    - at: start
+      run: docker service ps --format '{{.CurrentState}}' cache | cut -d' ' -f1 | xargs
+      stdout: |
+        Failed Failed Failed
+
+not-back/long-delay:
+  alternatives:
+    - - docker service update -d --restart-delay 10s cache
+  nearMisses:
+    - actions:
+        - docker service update -d --restart-delay 30s cache
+      unmet: heals
+    - actions:
+        - docker service update -d --restart-delay 5 cache
+      unmet: up
       diagnosis: unit-missing
+  expects:
+    - at: start
+      run: docker service ps --format '{{.CurrentState}}' cache | cut -d' ' -f1 | xargs
+      stdout: |
+        Ready Failed
+
+not-back/bad-command:
+  alternatives:
+    - - docker service update -d --args "" cache
+  nearMisses:
     - actions:
-        - docker service update -d --restart-delay 20s --restart-condition none flaky
-      unmet: keeps-trying
+        - docker service update -d --force cache
+      unmet: up
     - actions:
-        - docker service update -d --restart-delay 20s --restart-max-attempts 3 flaky
-      unmet: keeps-trying
+        - docker service update --args "sleep 10000" cache
+      unmet: serves
+  expects:
+    - at: start
+      run: docker service logs --raw cache 2>&1 | grep -om 1 'redis-sever.*'
+      stdout: 'redis-sever: not found'

@@ -77,7 +77,7 @@ const first: Record<string, Record<string, string>> = {
     'delete service': 'services-and-tasks/#remove',
     'load balancing': 'ingress/#any-door',
     'persist data': 'volumes/#mount',
-    'restart policy': 'self-healing/#slower',
+    'restart policy': 'self-healing/#crash-loop',
     'dokcer swarm inti': 'first-swarm/#init',
   },
 };
@@ -88,7 +88,7 @@ const amongThree: Record<string, Record<string, string>> = {
     '로그 보기': 'watching/#full',
     'port already in use': 'ingress/#busy-port',
     쿼럼: 'quorum/#no-quorum',
-    재시작: 'self-healing/#slower',
+    재시작: 'self-healing/#crash-loop',
     환경변수: 'rolling-updates/#what-replaces',
     토큰: 'nodes/#leave',
     쿠버네티스: 'first-swarm/#init',
