@@ -1,7 +1,18 @@
 # yaml-language-server: $schema=../../public/schemas/lesson.json
 number: 5
-minutes: 15
-highlights: [node ls, service ps]
+minutes: 18
+highlights: [node ls, systemctl status, journalctl]
+
+revisions:
+  - [power-off, replaced, comes-back, stop-engine, cut-cable, on-your-own]
+
+removed:
+  on-your-own:
+    title: { en: Reconnect the node, ko: 노드 직접 복구하기 }
+    checks:
+      - { swarm: { ready: 3 } }
+      - { service: web, running: 6 }
+    replacedBy: why-down
 
 setup:
   - docker service create -d --name web --replicas 6 -p 8080:80 nginx:1.25
@@ -91,6 +102,27 @@ steps:
       - host: swarm-worker2
         run: systemctl start docker
 
+  wont-start:
+    diagram: replicas
+    focus: web
+    setup:
+      - host: swarm-worker1
+        run: >-
+          echo '{ "log-driver": "local", }' > /etc/docker/daemon.json
+      - host: swarm-worker1
+        run: systemctl restart docker || true
+      # systemd refuses further starts for a minute.
+      - sleep 60
+    checks:
+      - { node: swarm-worker1, status: ready }
+      - { id: kept, host: swarm-worker1, run: 'grep -q ''"log-driver" *: *"local"'' /etc/docker/daemon.json' }
+    solution:
+      - host: swarm-worker1
+        run: >-
+          echo '{ "log-driver": "local" }' > /etc/docker/daemon.json
+      - host: swarm-worker1
+        run: dockerd --validate && systemctl start docker
+
   cut-cable:
     diagram: replicas
     focus: web
@@ -119,21 +151,68 @@ steps:
         run: docker ps
         mark: web\.
 
-  on-your-own:
+  why-down:
     diagram: replicas
-    own: true
     focus: web
-    checks:
-      - { swarm: { ready: 3 } }
-      - { service: web, running: 6 }
-      - { id: stopped, seen: { tasks: web, node: swarm-worker2, containers: 0 }, since: 2 }
-    conditions:
-      returned:
-        - { node: swarm-worker2, status: ready }
-        - { tasks: web, node: swarm-worker2, containers: 0 }
-        - { service: web, running: 6 }
-    solution:
+    own: true
+    diagnosis: true
+    setup:
+      # Their paths would show which host has power.
+      - visitors: off
+      - { power: on, host: swarm-worker1 }
+      - { power: on, host: swarm-worker2 }
       - { link: restore, between: [swarm-manager, swarm-worker2] }
+      - { link: restore, between: [swarm-worker1, swarm-worker2] }
+      - until: { swarm: { ready: 3 } }
+      - host: swarm-worker1
+        run: >-
+          echo '{ "log-driver": "local" }' > /etc/docker/daemon.json
+      - host: swarm-worker2
+        run: >-
+          echo '{ "log-driver": "local" }' > /etc/docker/daemon.json
+    checks:
+      - { swarm: { ready: 3 }, confirmed: true }
+      - id: kept
+        run: >-
+          for host in swarm-worker1 swarm-worker2; do ssh $host cat /etc/docker/daemon.json; done | grep -c '"log-driver" *: *"local"' | grep -x 2
+        quiet: true
+    faults:
+      bad-setting:
+        setup:
+          - host: swarm-worker2
+            run: >-
+              echo '{ "log-drivers": "local" }' > /etc/docker/daemon.json
+          - host: swarm-worker2
+            run: systemctl restart docker || true
+          - sleep 60
+        solution:
+          - host: swarm-worker2
+            run: >-
+              echo '{ "log-driver": "local" }' > /etc/docker/daemon.json
+          - host: swarm-worker2
+            run: systemctl start docker
+      stopped:
+        setup:
+          - host: swarm-worker1
+            run: systemctl stop docker docker.socket
+          - sleep 60
+        solution:
+          - host: swarm-worker1
+            run: systemctl start docker
+      unplugged:
+        setup:
+          - { link: cut, between: [swarm-manager, swarm-worker1] }
+          - { link: cut, between: [swarm-worker2, swarm-worker1] }
+          - sleep 60
+        solution:
+          - { link: restore, between: [swarm-manager, swarm-worker1] }
+          - { link: restore, between: [swarm-worker2, swarm-worker1] }
+      no-power:
+        setup:
+          - { power: off, host: swarm-worker2 }
+          - sleep 60
+        solution:
+          - { power: on, host: swarm-worker2 }
 
 experiments:
   spare-replicas:

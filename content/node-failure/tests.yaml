@@ -140,6 +140,46 @@ stop-engine:
         0
       exit: 1
 
+wont-start:
+  alternatives:
+    - - host: swarm-worker1
+        run: sed -i 's/,//' /etc/docker/daemon.json && systemctl restart docker
+  nearMisses:
+    - actions:
+        - host: swarm-worker1
+          run: systemctl start docker
+      unmet: { node: swarm-worker1, status: ready }
+    - actions:
+        - { power: off, host: swarm-worker1 }
+        - { power: on, host: swarm-worker1 }
+      unmet: { node: swarm-worker1, status: ready }
+    - actions:
+        - host: swarm-worker1
+          run: >-
+            echo '{ "log-driver": "local" }' > /etc/docker/daemon.json
+      unmet: { node: swarm-worker1, status: ready }
+    - actions:
+        - host: swarm-worker1
+          run: >-
+            echo '{ "log-driver": local }' > /etc/docker/daemon.json
+        - host: swarm-worker1
+          run: systemctl start docker
+      unmet: { node: swarm-worker1, status: ready }
+    - actions:
+        - host: swarm-worker1
+          run: rm /etc/docker/daemon.json && systemctl start docker
+      unmet: kept
+  expects:
+    - at: start
+      host: swarm-worker1
+      run: systemctl is-active docker
+      stdout: failed
+      exit: 3
+    - at: start
+      host: swarm-worker1
+      run: journalctl -u docker -n 20 | grep -om 1 'unable to configure.*'
+      stdout: 'daemon.json: invalid JSON'
+
 cut-cable:
   alternatives:
     - - { link: cut, between: [swarm-worker2, swarm-manager] }
@@ -189,15 +229,69 @@ cut-cable:
       stdout: |
         8/6
 
-on-your-own:
+why-down/bad-setting:
   alternatives:
-    - - { link: restore, between: [swarm-manager, swarm-worker2] }
-      - docker service update --force web
+    - - host: swarm-worker2
+        run: sed -i s/drivers/driver/ /etc/docker/daemon.json && systemctl restart docker
   nearMisses:
+    - actions:
+        - host: swarm-worker2
+          run: systemctl start docker
+      unmet: { swarm: { ready: 3 }, confirmed: true }
     - actions:
         - { power: off, host: swarm-worker2 }
         - { power: on, host: swarm-worker2 }
-      unmet: { swarm: { ready: 3 } }
+      unmet: { swarm: { ready: 3 }, confirmed: true }
+    - actions:
+        - host: swarm-worker2
+          run: rm /etc/docker/daemon.json && systemctl start docker
+      unmet: kept
+  expects:
+    - at: start
+      host: swarm-worker2
+      run: journalctl -u docker -n 20 | grep -om 1 'unable to configure.*'
+      stdout: 'any configuration option: log-drivers'
+
+why-down/stopped:
+  alternatives:
+    - - { power: off, host: swarm-worker1 }
+      - { power: on, host: swarm-worker1 }
+  nearMisses:
+    - actions:
+        - systemctl start docker
+      unmet: { swarm: { ready: 3 }, confirmed: true }
+    - actions:
+        - host: swarm-worker1
+          run: systemctl enable docker
+      unmet: { swarm: { ready: 3 }, confirmed: true }
+  expects:
+    - at: start
+      host: swarm-worker1
+      run: systemctl is-active docker
+      stdout: inactive
+      exit: 3
+
+why-down/unplugged:
+  nearMisses:
+    - actions:
+        - host: swarm-worker1
+          run: systemctl restart docker
+      unmet: { swarm: { ready: 3 }, confirmed: true }
+    - actions:
+        - { power: off, host: swarm-worker1 }
+        - { power: on, host: swarm-worker1 }
+      unmet: { swarm: { ready: 3 }, confirmed: true }
+  expects:
+    - at: start
+      host: swarm-worker1
+      run: ping -c 2 192.168.99.101 | grep -o '100% packet loss'
+      stdout: 100% packet loss
+
+why-down/no-power:
+  nearMisses:
+    - actions:
+        - docker node update --availability active swarm-worker2
+      unmet: { swarm: { ready: 3 }, confirmed: true }
     - actions:
         - docker node rm --force swarm-worker2
-      unmet: { swarm: { ready: 3 } }
+      unmet: { swarm: { ready: 3 }, confirmed: true }

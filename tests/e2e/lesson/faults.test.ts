@@ -1,5 +1,6 @@
 import { expect, type Page } from '@playwright/test';
 import { common as en } from '../../../src/ui/words/en/index.ts';
+import { fill } from '../../../src/ui/words/index.ts';
 import { readLesson } from '../../support/content.ts';
 import { labTime, test } from '../fixtures.ts';
 import { HostTerminal } from '../host-terminal.ts';
@@ -37,3 +38,20 @@ test("a teacher's fault outlasts a reload and starting over, and has its own hin
   for (const line of solution) await manager.run(line as string);
   await expect(step.locator('.goal_cause')).toContainText(cause!.en, labTime);
 });
+
+for (const [n, host, trouble, repair] of [
+  [3, 'swarm-worker1', en.unplugged, en.plugIn],
+  [4, 'swarm-worker2', en.poweredOff, en.powerOn],
+] as const)
+  test(`the cluster view doesn't say "${trouble}" while that is the fault to find`, async ({ page }) => {
+    await page.goto(`/en/node-failure/?fault=${n}#why-down`);
+    const panel = page.getByRole('group', { name: host, exact: true });
+    const button = panel.getByRole('button', { name: fill(repair, { host }) });
+    await page.waitForFunction(() => document.labPage?.lesson?.resultsOf('why-down'), undefined, labTime);
+    await expect(panel).toContainText('Down');
+    await expect(panel).not.toContainText(trouble);
+    await expect(button).toBeHidden();
+    await panel.getByRole('button', { name: fill(en.moreActions, { host }) }).click();
+    await button.click();
+    await expect(page.locator('[data-step="why-down"] .goal_cause')).toBeVisible(labTime);
+  });
