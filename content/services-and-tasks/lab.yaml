@@ -47,6 +47,10 @@ steps:
       differ:
         - { service: myweb, running: 2 }
         - { requests: myweb, responses-differ: true }
+    solution:
+      - host: '@myweb'
+        run: docker exec $(docker ps -q -f name=myweb) sh -c 'echo hi > /usr/share/nginx/html/index.html'
+      - for i in $(seq 10); do curl -s 192.168.99.101 | head -1; done
     outputs:
       mixed:
         run: for i in $(seq 10); do curl -s 192.168.99.101 | head -1; done
