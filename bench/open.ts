@@ -37,7 +37,7 @@ const pages: Readonly<Record<string, (round: number) => string>> = {
   'lesson 1': () => 'first-swarm/',
   'an incident': (round) => `on-call/#incident=${incidentOf(round)}`,
   'the playground': () => 'lab/',
-  'a late step': () => 'rolling-updates/#on-your-own',
+  'a late step': () => 'rolling-updates/#peak',
 };
 
 /** What else is timed, by the element that shows it. */

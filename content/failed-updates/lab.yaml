@@ -1,12 +1,22 @@
 # yaml-language-server: $schema=../../public/schemas/lesson.json
 number: 8
-minutes: 20
+minutes: 22
 highlights: [service rollback]
 
 setup:
   - docker service create -d --name web --replicas 3 -p 8080:80 demo/web:1.0
   - until: { service: web, running: 3 }
   - visitors: 8080
+
+revisions:
+  - [paused, rollback, rollback-twice, automatic, canary, continue, on-your-own]
+
+removed:
+  on-your-own:
+    title: { en: Repair a bad release, ko: 잘못된 배포 직접 복구하기 }
+    checks:
+      - { service: web, image: demo/web:1.1, running: 3, update-failure-action: rollback }
+    replacedBy: since-lunch
 
 steps:
   paused:
@@ -121,21 +131,36 @@ steps:
         keep: UpdateStatus|State|Message|Completed
         mark: completed
 
-  on-your-own:
+  since-lunch:
     diagram: replicas
     own: true
-    variants:
-      - { demo/web:3.0: demo/web:1.9, demo/web:1.1: demo/web:1.0 }
-      - { demo/web:3.0: demo/web:4.0 }
+    diagnosis: true
     setup:
-      - docker service update -d --image demo/web:3.0 web
-      - until: { all: [{ tasks: web, image: demo/web:3.0, slots: 3, running: 0 }] }
-      - sleep 15
+      - docker service rm web; sleep 3
+      - docker service create --name web --replicas 3 -p 8080:80 demo/web:1.1
+      - visitors: 8080
     checks:
-      - { service: web, image: demo/web:1.1, running: 3, update-failure-action: rollback }
-      - { service: web, reachable-on: 8080, quiet: true, since: 2 }
-    solution:
-      - docker service update --update-failure-action rollback --image demo/web:1.1 web
+      - { service: web, running: all, stable-for: 5s }
+      - { service: web, update-failure-action: rollback }
+      - { service: web, min-replicas: 3, repository: demo/web, quiet: true }
+      - { service: web, reachable-on: 8080, quiet: true }
+    faults:
+      scaled-since:
+        setup:
+          - docker service update -d --image demo/web:2.0-crash web
+          - until: { service: web, update: paused }
+          - docker service scale -d web=4
+          - sleep 10
+        solution:
+          - docker service update --update-failure-action rollback --image demo/web:1.1 web
+      not-the-image:
+        setup:
+          - docker service update -d --args /app/start.sh web
+          - until: { service: web, update: paused }
+          - sleep 10
+        solution:
+          - docker service rollback web
+          - docker service update --update-failure-action rollback web
 
 experiments:
   bad-release:

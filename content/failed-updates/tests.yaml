@@ -171,20 +171,30 @@ continue:
         update completed
         demo/web:2.0-crash
 
-on-your-own:
+since-lunch/scaled-since:
   alternatives:
-    - - docker service rollback web
+    - - docker service update --image demo/web:1.1 web
       - docker service update --update-failure-action rollback web
-    - - docker service update -d --update-failure-action rollback web
-      - docker service update --image demo/web:1.1 web
+  nearMisses:
+    - actions:
+        - docker service rollback -d web
+        - sleep 20; docker service update -d --update-failure-action rollback web
+      unmet: { service: web, stable-for: 5s }
+  expects:
+    - at: start
+      run: docker service inspect -f '{{.PreviousSpec.TaskTemplate.ContainerSpec.Image}}' web
+      stdout: 2.0-crash
+
+since-lunch/not-the-image:
+  alternatives:
+    # A rollback is no longer possible after another change.
+    - - docker service update -d --image demo/web:1.1 web
+      - docker service update --args '' --update-failure-action rollback web
   nearMisses:
     - actions:
         - docker service rollback web
       unmet: { service: web, update-failure-action: rollback }
-    - actions:
-        - docker service update --image demo/web:1.1 web
-      unmet: { service: web, update-failure-action: rollback }
-    - actions:
-        - docker service rm web
-        - docker service create -d --name web --replicas 3 --update-failure-action rollback demo/web:1.1
-      unmet: { service: web, reachable-on: 8080 }
+  expects:
+    - at: start
+      run: docker service ps --no-trunc web | grep -o -m 1 /app/start.sh | head -n 1
+      stdout: /app/start.sh

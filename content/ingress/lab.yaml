@@ -1,7 +1,19 @@
 # yaml-language-server: $schema=../../public/schemas/lesson.json
 number: 13
-minutes: 16
+minutes: 20
 highlights: [--publish, curl]
+
+revisions:
+  - [publish, any-door, empty-node, busy-port, host-mode, on-your-own]
+  - [publish, any-door, empty-node, busy-port, firewall, host-mode, on-your-own]
+
+removed:
+  on-your-own:
+    title: { en: Publish a service yourself, ko: 서비스 직접 공개하기 }
+    checks:
+      - { service: shop, publish: 8000:80, running: 2 }
+      - { requests: shop, answered-by: 2 }
+    replacedBy: launch
 
 steps:
   publish:
@@ -98,26 +110,36 @@ steps:
         run: curl -s 192.168.99.102:9090
         mark: from
 
-  on-your-own:
+  launch:
     diagram: networks
     focus: shop
     own: true
-    variants:
-      - { shop: forum, 쇼핑몰: 게시판, 8000: 9000 }
-      - { shop: store, 8000: 8500 }
+    diagnosis: true
     setup:
+      - { host: swarm-worker1, run: ufw disable }
       - docker service ls -q | xargs -r docker service rm; sleep 3
     checks:
-      - { service: shop, publish: 8000:80, running: 2 }
-      - { requests: shop, answered-by: 2 }
-      - { service: shop, spec-image: demo/web:1.0, quiet: true, since: 2 }
-      - { port: 8000, answered: 2, quiet: true, since: 2 }
-    solution:
-      - docker service create --name shop --replicas 2 -p 8000:80 demo/web:1.0
-      - for i in 1 2 3 4; do curl -s 192.168.99.102:8000; done
-
-revisions:
-  - [publish, any-door, empty-node, busy-port, host-mode, on-your-own]
+      - { id: everywhere, service: shop, reachable-on: 8000 }
+      - id: real-address
+        run: for h in 101 102 103; do curl -s -m 2 192.168.99.$h:8000; done | grep -c 'from 192.168.99.101' | grep -qx 3
+      - { service: shop, publish: 8000:80, publish-mode: host, running: all, quiet: true }
+    faults:
+      mesh:
+        setup:
+          - docker service create --name shop --mode global -p 8000:80 demo/web:1.0
+        solution:
+          - docker service update --publish-rm 80 shop
+          - docker service update --publish-add published=8000,target=80,mode=host shop
+      too-few:
+        setup:
+          - docker service create --name shop --replicas 2 --publish published=8000,target=80,mode=host demo/web:1.0
+        solution:
+          - docker service scale shop=3
+      swapped:
+        setup:
+          - docker service create --name shop --mode global --publish published=80,target=8000,mode=host demo/web:1.0
+        solution:
+          - docker service update --publish-rm target=8000,mode=host --publish-add published=8000,target=80,mode=host shop
 
 experiments:
   which-node:

@@ -178,14 +178,40 @@ host-mode:
       run: docker service create --name local --publish published=9090,target=80,mode=host -d --replicas 4 demo/web:1.0 >/dev/null; sleep 5; docker service ps --no-trunc --format "{{.Error}}" local
       stdout: '"no suitable node (host-mode port already in use on 3 nodes)"'
 
-on-your-own:
+launch/mesh:
+  alternatives:
+    - - docker service rm shop
+      - docker service create --name shop --mode global --publish published=8000,target=80,mode=host demo/web:1.0
   nearMisses:
     - actions:
-        - docker service create --name shop --replicas 2 -p 8001:80 demo/web:1.0
-        - for i in 1 2 3 4; do curl -s 192.168.99.102:8001; done
-        - docker service rm shop; docker service create --name shop --replicas 2 -p 8000:80 demo/web:1.0
-      unmet: { port: 8000, answered: 2 }
+        - docker service update --force shop
+      unmet: real-address
+  expects:
+    - at: start
+      run: curl -s 192.168.99.102:8000
+      stdout: from 10.0.0.
+    - run: docker service inspect --pretty shop | tail -n 6
+      stdout: PublishMode = host
+
+launch/too-few:
+  nearMisses:
+    # Every node answers again, but through the mesh.
     - actions:
-        - docker service create --name shop --replicas 2 -p 8000:80 nginx
-        - for i in 1 2 3 4; do curl -s 192.168.99.102:8000; done
-      unmet: { service: shop, spec-image: demo/web:1.0 }
+        - docker service update --publish-rm target=80,mode=host shop
+        - docker service update --publish-add 8000:80 shop
+      unmet: real-address
+  expects:
+    - at: start
+      run: for h in 101 102 103; do curl -s -m 2 192.168.99.$h:8000; done | grep -c from
+      stdout: '2'
+
+launch/swapped:
+  nearMisses:
+    # The short form leaves a port in host mode alone.
+    - actions:
+        - docker service update --publish-rm 8000 --publish-add published=8000,target=80,mode=host shop
+      unmet: { service: shop, publish: 8000:80, publish-mode: host }
+  expects:
+    - at: start
+      run: curl -s -m 2 192.168.99.102:8000
+      exit: 7

@@ -1,11 +1,23 @@
 # yaml-language-server: $schema=../../public/schemas/lesson.json
 number: 14
-minutes: 18
+minutes: 20
 highlights: [network create -d overlay]
 
 setup:
   - docker service create -d --name hostname -p 80:80 --replicas 4 alicek106/book:hostname
   - until: { service: hostname, running: 4 }
+
+revisions:
+  - [list, cards, create, attach, two-networks, attachable, on-your-own]
+
+removed:
+  on-your-own:
+    title: { en: Connect an app to its database yourself, ko: 앱과 DB 직접 연결하기 }
+    checks:
+      - { network: backend, driver: overlay }
+      - { service: app, network: backend }
+      - { service: store, network: backend }
+    replacedBy: cut-off
 
 steps:
   list:
@@ -97,26 +109,34 @@ steps:
       - docker network create -d overlay --attachable lab
       - docker run -d --name probe --network lab alpine sleep 10000
 
-  on-your-own:
+  cut-off:
     diagram: networks
-    focus: backend
+    focus: [front, back]
     own: true
-    variants:
-      - { backend: private, store: sessions }
-      - { backend: internal, store: queue }
+    diagnosis: true
     setup:
       - docker ps -aq -f name=probe | xargs -r docker rm -f
       - docker service ls -q | xargs -r docker service rm; sleep 3
       - docker network prune -f
+      - docker network create -d overlay front
+      - docker network create -d overlay back
+      - docker service create --name web --network front demo/web:1.0
     checks:
-      - { network: backend, driver: overlay }
-      - { service: app, network: backend }
-      - { service: store, network: backend }
-      - { service: store, publish: none, quiet: true, since: 2 }
-      - { service: app, publish: none, quiet: true, since: 2 }
-      - { service: app, repository: nginx, quiet: true, since: 2 }
-      - { service: store, repository: redis, quiet: true, since: 2 }
-    solution:
-      - docker network create -d overlay backend
-      - docker service create --name app --network backend nginx
-      - docker service create --name store --network backend redis
+      - { id: works, run: 'curl -fs -m 4 192.168.99.101:8080' }
+      - { id: private, service: web, isolated-from: db }
+      - { service: db, publish: none, quiet: true }
+      - { service: api, shares-network-with: web, quiet: true }
+      - { service: api, shares-network-with: db, running: all, quiet: true }
+    faults:
+      api-outside:
+        setup:
+          - docker service create --name db --network back redis
+          - docker service create --name api --network front -p 8080:80 demo/api:1
+        solution:
+          - docker service update --network-add back api
+      db-published:
+        setup:
+          - docker service create --name db -p 6379:6379 redis
+          - docker service create --name api --network front --network back -p 8080:80 demo/api:1
+        solution:
+          - docker service update --network-add back --publish-rm 6379 db

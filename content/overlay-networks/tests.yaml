@@ -191,14 +191,25 @@ attachable:
       stderr: network myoverlay not manually attachable
       exit: 125
 
-on-your-own:
+cut-off/api-outside:
   nearMisses:
     - actions:
-        - docker network create backend
-        - docker service create -d --name app --network backend nginx
-      unmet: { network: backend, driver: overlay }
+        - docker service update --network-add front db
+      unmet: private
     - actions:
-        - docker network create -d overlay backend
-        - docker service create -d --name app --network backend nginx
-        - docker service create -d --name store --network backend -p 6379:6379 redis
-      unmet: { service: store, publish: none }
+        - docker service update --network-rm front --network-add back api
+      unmet: { service: api, shares-network-with: web }
+  expects:
+    - at: start
+      run: curl -s 192.168.99.101:8080
+      stdout: bad address
+
+cut-off/db-published:
+  nearMisses:
+    - actions:
+        - docker service update --network-add back db
+      unmet: { service: db, publish: none }
+  expects:
+    - at: start
+      run: curl -s 192.168.99.101:8080
+      stdout: bad address

@@ -3,6 +3,18 @@ number: 7
 minutes: 20
 highlights: [service update --image]
 
+revisions:
+  - [before, update, policy, timed, no-gap, what-replaces, on-your-own]
+
+removed:
+  on-your-own:
+    title: { en: Release at peak traffic, ko: 가장 바쁜 시간에 직접 배포하기 }
+    checks:
+      - { service: myweb3, image: nginx:1.25, update-parallelism: 1, update-delay: 5s }
+      - { service: myweb3, update: completed }
+      - never: { tasks: myweb3, running: < 3 }
+    replacedBy: peak
+
 steps:
   before:
     diagram: replicas
@@ -98,21 +110,23 @@ steps:
         keep: NAME|1\.1
         mark: Running
 
-  on-your-own:
+  peak:
     diagram: history
     focus: myweb3
     own: true
     variants:
-      - { nginx:1.25: nginx:1.26, 5: 3, five: three }
-      - { nginx:1.25: nginx:alpine, 5: 10, five: ten }
+      - { nginx:1.25: nginx:1.26, 5: 3 }
+      - { nginx:1.25: nginx:alpine, 5: 8 }
     setup:
       - visitors: off
       - docker service ls -q | xargs -r docker service rm; sleep 3
       - docker service create --replicas 4 --name myweb3 --update-delay 10s --update-parallelism 2 nginx:1.11
     checks:
-      - { service: myweb3, image: nginx:1.25, update-parallelism: 1, update-delay: 5s }
+      - { service: myweb3, image: nginx:1.25, update-delay: 5s }
       - { service: myweb3, update: completed }
-      - id: two-or-more
-        never: { tasks: myweb3, running: < 3 }
+      - id: all-four
+        never: { tasks: myweb3, running: < 4 }
+      - { id: one-extra, service: myweb3, update-parallelism: 1, quiet: true }
+      - { service: myweb3, replicas: 4, update-order: start-first, quiet: true }
     solution:
-      - docker service update --update-parallelism 1 --update-delay 5s --image nginx:1.25 myweb3
+      - docker service update --update-order start-first --update-parallelism 1 --update-delay 5s --image nginx:1.25 myweb3

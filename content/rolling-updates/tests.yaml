@@ -197,16 +197,14 @@ what-replaces:
         solo
         4
 
-on-your-own:
+peak:
   alternatives:
-    - - docker service update -d --update-parallelism 1 --update-delay 5s myweb3
-      - docker service update -d --image nginx:1.25 myweb3
+    - - docker service update --update-order start-first --update-parallelism 1 --update-delay 5s myweb3
+      - docker service update --image nginx:1.25 myweb3
   nearMisses:
     - actions:
-        - docker service update --image nginx:1.25 myweb3
-      unmet: { service: myweb3, update-parallelism: 1 }
+        - docker service update --update-parallelism 1 --update-delay 5s --image nginx:1.25 myweb3
+      unmet: all-four
     - actions:
-        - docker service update --image nginx:1.25 myweb3
-        - until: { service: myweb3, update: completed }
-        - docker service update --update-parallelism 1 --update-delay 5s myweb3
-      unmet: two-or-more
+        - docker service update --update-order start-first --update-delay 5s --image nginx:1.25 myweb3
+      unmet: one-extra

@@ -1,12 +1,23 @@
 # yaml-language-server: $schema=../../public/schemas/lesson.json
 number: 15
-minutes: 14
+minutes: 17
 highlights: [nslookup tasks.api]
 
 setup:
   - docker network create -d overlay app
   - docker service create --name client --network app alpine sleep 1d
   - docker service create --name api --network app --replicas 2 demo/web:1.0
+
+revisions:
+  - [by-name, grow-b, tasks-name, two-vips, dnsrr, on-your-own]
+
+removed:
+  on-your-own:
+    title: { en: Add a backend on your own, ko: 새 서비스를 직접 연결하기 }
+    checks:
+      - { service: shop, running: 2 }
+      - { requests: shop, from: client, answered-by: 2 }
+    replacedBy: lost-database
 
 steps:
   by-name:
@@ -66,21 +77,38 @@ steps:
         keep: '^Name|^Address: 10'
         mark: '^Address: 10'
 
-  on-your-own:
+  lost-database:
     diagram: networks
-    focus: shop
+    focus: app
     own: true
-    variants:
-      - { shop: cart }
-      - { shop: search }
+    diagnosis: true
+    setup:
+      - docker service ls -q | xargs -r docker service rm; sleep 3
     checks:
-      - { service: shop, running: 2 }
-      - { requests: shop, from: client, answered-by: 2 }
-      - { service: shop, spec-image: demo/web:1.1, quiet: true, since: 2 }
-    solution:
-      - docker service create --name shop --network app --replicas 2 demo/web:1.1
-      - host: '@client'
-        run: docker exec $(docker ps -q -f name=client) sh -c 'for i in 1 2 3 4; do wget -qO- http://shop; done'
+      - { id: works, run: 'curl -fs -m 4 192.168.99.101:8080' }
+      - id: by-name
+        run: '! docker service inspect -f ''{{json .Spec.TaskTemplate.ContainerSpec.Env}}'' shop | grep -q ''"DB=[0-9]'''
+        quiet: true
+      - { service: db, publish: none, quiet: true }
+    faults:
+      old-address:
+        setup:
+          - docker service create --name db --network app redis
+          - docker service create --name shop --network app -e DB=10.0.1.77:6379 -p 8080:80 demo/api:1
+        solution:
+          - docker service update --env-add DB=db:6379 shop
+      no-tasks:
+        setup:
+          - docker service create --name db --network app --replicas 0 redis
+          - docker service create --name shop --network app -e DB=db:6379 -p 8080:80 demo/api:1
+        solution:
+          - docker service scale db=1
+      no-network:
+        setup:
+          - docker service create --name db redis
+          - docker service create --name shop --network app -e DB=db:6379 -p 8080:80 demo/api:1
+        solution:
+          - docker service update --network-add app db
 
 experiments:
   cached-address:

@@ -169,10 +169,34 @@ dnsrr:
       stderr: port published with ingress mode can't be used with dnsrr mode
       exit: 1
 
-on-your-own:
+lost-database/old-address:
+  alternatives:
+    - - docker service update --env-add DB=tasks.db:6379 shop
   nearMisses:
     - actions:
-        - docker service create --name shop --network app --replicas 2 nginx
-        - host: '@client'
-          run: docker exec $(docker ps -q -f name=client) sh -c 'for i in 1 2 3 4; do wget -qO- shop; done'
-      unmet: { service: shop, spec-image: demo/web:1.1 }
+        - docker service update --env-add DB=$(docker service inspect -f '{{(index .Endpoint.VirtualIPs 0).Addr}}' db | cut -d/ -f1):6379 shop
+      unmet: by-name
+  expects:
+    - at: start
+      run: curl -s 192.168.99.101:8080
+      stdout: 10.0.1.77
+
+lost-database/no-tasks:
+  nearMisses:
+    - actions:
+        - docker service update --force shop
+      unmet: works
+  expects:
+    - at: start
+      run: curl -s 192.168.99.101:8080
+      stdout: bad address
+
+lost-database/no-network:
+  nearMisses:
+    - actions:
+        - docker service update --publish-add 6379:6379 db
+      unmet: works
+  expects:
+    - at: start
+      run: curl -s 192.168.99.101:8080
+      stdout: bad address

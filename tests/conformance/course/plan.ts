@@ -79,7 +79,7 @@ export const plans: Readonly<Record<string, Plan>> = {
   'node-failure': {},
   rebalancing: {},
   'rolling-updates': { mesh: true },
-  'failed-updates': {},
+  'failed-updates': { independentFaults: true },
   'health-checks': { mesh: true },
   stacks: {},
   secrets: { independentFaults: true },
@@ -87,6 +87,7 @@ export const plans: Readonly<Record<string, Plan>> = {
   volumes: {},
   ingress: {
     mesh: true,
+    independentFaults: true,
     omit: [
       {
         matching: /^ufw /,
@@ -97,8 +98,8 @@ export const plans: Readonly<Record<string, Plan>> = {
       },
     ],
   },
-  'overlay-networks': { mesh: true },
-  'service-discovery': { mesh: true },
+  'overlay-networks': { mesh: true, independentFaults: true },
+  'service-discovery': { mesh: true, independentFaults: true },
   nodes: {},
   placement: { caveats: { role: standIn('Portainer') } },
   'stack-data': { mesh: true },

@@ -10,7 +10,7 @@ import { phone, tab } from '../phone/phone.ts';
 
 const emulator = /\/emulator-[^/]*\.js$/;
 const recordings = /\/recorded\//;
-const lateStep = '/en/rolling-updates/#on-your-own';
+const lateStep = '/en/rolling-updates/#peak';
 
 const diagramOf = (page: Page): Locator => page.locator('.diagram_diagram[data-diagram]');
 const expectLab = (page: Page): Promise<void> => expect(page.locator('html[data-prompt]')).toBeAttached(labTime);
