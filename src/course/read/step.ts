@@ -8,6 +8,7 @@ import { languages } from '../../i18n/text.ts';
 import type { Promises } from '../lab/checks.ts';
 import type { LabFile } from '../lab/lab-file.ts';
 import type { StepEntry } from '../lab/schemas.ts';
+import { requireSameAgain } from './again.ts';
 import { captionBlocks, mergeCaptions } from './captions.ts';
 import { areSameCommands, reportDifference, warnAboutLogins } from './command-mistakes.ts';
 import { readFaults } from './faults.ts';
@@ -80,6 +81,7 @@ export function mergeStep(
   const captions = mergeCaptions(texts, entry, { files, yaml: lab.yaml, hosts: context.hosts, goal: checks });
   const secondHint = optionalText(texts, ({ hints }) => hints[1]);
   const predictions = mergePredictions(texts, context);
+  requireSameAgain(texts, files);
   const outputs = readOutputs(texts, entry, context);
   const setup = [
     ...(files.en.isMarkdown ? shellSetup(shown.en, context.hosts[0]!) : []),

@@ -57,8 +57,13 @@ export const components = {
     description:
       '[Asks why](lessons.md#ask-before-explaining) something has happened, before the text that follows says so.',
   },
+  Again: {
+    place: 'inside a <Predict> or <Explain>',
+    optional: ['answer'],
+    description: 'The question [in a second setting](lessons.md#ask-again), for learners who missed it.',
+  },
   Option: {
-    place: 'inside a <Predict>, <Question>, <Explain> or <Choice>',
+    place: 'inside a <Predict>, <Question>, <Explain>, <Again> or <Choice>',
     required: ['id'],
     description: "A possible answer, of which a question needs at least two. In a <Choice>, it's an option's label.",
   },
@@ -67,7 +72,7 @@ export const components = {
     description: 'What you would say to someone who chose that answer. Every option needs one.',
   },
   Why: {
-    place: 'inside a <Predict>, <Question> or <Fault>',
+    place: 'inside a <Predict>, <Question>, <Again> or <Fault>',
     description: 'Explains the answer, or the cause. Every question and fault needs one.',
   },
   Check: {

@@ -5,7 +5,7 @@ import { plainText } from './plain-text.ts';
 import { checkQuestion } from './questions.ts';
 import { byId, Tags } from './tags.ts';
 
-/** Reads an `<Explain>`, without the explanation that follows it. */
+/** Reads an `<Explain>`, without its `<Again>` and the explanation that follows it. */
 export function readExplain(file: MdxFile, tag: Component): ExplainNode {
   const { id, answer } = file.attributes(tag, components.Explain);
   const tags = new Tags(file, tag);
@@ -13,6 +13,7 @@ export function readExplain(file: MdxFile, tag: Component): ExplainNode {
   for (const why of tags.take('Why'))
     file.report(why, '<Explain> has no <Why>. Write the explanation after </Explain>.');
   for (const reply of tags.take('Reply')) file.report(reply, `<Reply> belongs ${components.Reply.place}.`);
+  tags.take('Again', 1);
   const question = plainText(file, tags.rest);
   checkQuestion(file, { tag, question, options, answer: answer || undefined });
   return { type: 'explain', id, question, options: [...options.values()], answer, children: [] };

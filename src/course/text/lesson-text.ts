@@ -2,13 +2,14 @@ import type { Nodes, RootContent } from 'mdast';
 import { z } from 'zod';
 import type { Topology } from '../../lab/index.ts';
 import { hostNames } from '../../lessons/model/course-lab.ts';
-import type { DocumentNode, LessonDocument, StepDocument } from '../../lessons/model/document.ts';
+import type { DocumentNode, ExplainNode, LessonDocument, StepDocument } from '../../lessons/model/document.ts';
 import { commandHostFlaw } from '../../lessons/notation/hosts.ts';
 import { MarkdownCommands } from '../markdown/commands.ts';
 import { withSteps } from '../markdown/headings.ts';
 import { labBlockKind } from '../markdown/lab-blocks.ts';
 import { sentenceOf } from '../files/flaws.ts';
 import { languageOf } from '../files/names.ts';
+import { readAgain } from './again.ts';
 import { readWithBlanks } from './blanks.ts';
 import { listing, readCodeBlock } from './code-block.ts';
 import { components } from './components.ts';
@@ -230,6 +231,7 @@ function readStep(file: MdxFile, tag: Component, common: ProseHooks): StepText {
   byId(file, explains, (each) => file.attributes(each, components.Explain));
 
   const asked: Component[] = [];
+  const explained = new Map<Component, ExplainNode>();
   const outputs: { of: string; tag: Component }[] = [];
   const prose = new Prose(file, {
     ...common,
@@ -240,7 +242,7 @@ function readStep(file: MdxFile, tag: Component, common: ProseHooks): StepText {
       }
       // `Prose` works on copies of the tags, and reports an <Explain> that is nested more deeply.
       if (explains.some(({ position }) => position!.start.offset === each.position?.start.offset))
-        return readExplain(file, each);
+        return explained.set(each, readExplain(file, each)).get(each);
       if (each.name !== 'Output') return common.tag(each, self);
       const attributes = file.attributes(each, components.Output);
       outputs.push({ of: attributes.of, tag: each });
@@ -254,6 +256,7 @@ function readStep(file: MdxFile, tag: Component, common: ProseHooks): StepText {
     afterwards: withExplanations(prose.read(explanation)),
   };
   const predictions = byId(file, asked, (each) => readQuestion(file, each));
+  const again = readAgain(file, predictions.values(), explained);
   return {
     id,
     tag,
@@ -267,6 +270,6 @@ function readStep(file: MdxFile, tag: Component, common: ProseHooks): StepText {
     checks,
     captions,
     outputs,
-    document,
+    document: { ...document, ...(again.length > 0 && { again }) },
   };
 }

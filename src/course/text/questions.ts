@@ -31,6 +31,8 @@ export function readQuestion(file: MdxFile, tag: Component): QuestionText {
   const options = byId(file, tags.take('Option'), (option) => readLabel(file, option));
   const [reason] = tags.takeTexts('Why');
   const [hint] = tag.name === 'Question' ? tags.takeTexts('Hint') : [];
+  // `readAgain` reads it.
+  if (tag.name === 'Predict') tags.take('Again', 1);
   const question = plainText(file, tags.rest);
   if (reason === undefined) file.report(tag, `Add a <Why> to this <${tag.name}> that explains the answer.`);
   checkQuestion(file, { tag, question, options, answer });

@@ -124,6 +124,22 @@ export type DocumentNode =
   | TermNode
   | FoldedNode;
 
+/** What Practice asks a learner who missed a prediction or an `<Explain>`. In its texts, code is between backticks. */
+export interface AgainQuestion {
+  /** That of the lesson's question. */
+  readonly id: string;
+  /** The field of the learner's progress that has their answer to the lesson's question. */
+  readonly of: 'predictions' | 'explains';
+  /** The right answer to that. */
+  readonly lessonAnswer: string;
+  /** Whether it has a second setting, rather than the lesson's words. */
+  readonly isNew: boolean;
+  readonly question: string;
+  readonly options: readonly Label[];
+  readonly answer: string;
+  readonly why: string;
+}
+
 export interface StepDocument {
   readonly id: string;
   /** Other words by which the search finds the step. */
@@ -131,6 +147,7 @@ export interface StepDocument {
   readonly body: readonly DocumentNode[];
   /** The explanation that appears once the step is solved. */
   readonly afterwards: readonly DocumentNode[];
+  readonly again?: readonly AgainQuestion[];
 }
 
 export interface LessonDocument {
