@@ -46,6 +46,11 @@ test('the whole lesson, done by typing', { tag: '@full' }, async ({ page }) => {
   await manager.run('docker service scale myweb=4');
   await finish(page, 'scale-up');
 
+  await expect(dockOf(page).locator('.goal_checks li:visible')).toHaveCount(2);
+  // A low window folds the list.
+  await page.setViewportSize({ width: 1280, height: 600 });
+  await dockOf(page).getByRole('button', { name: en.bothChecks }).click();
+  await expect(dockOf(page).locator('.goal_checks small:visible')).toHaveCount(2);
   await manager.run('docker service scale myweb=0');
   await expect(goalOf(page, 'to-zero')).not.toHaveClass(/_met\b/);
   await manager.run('docker service scale myweb=2');
