@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../public/schemas/lesson.json
 number: 1
-minutes: 14
+minutes: 13
 highlights: [swarm init, swarm join, service create]
 swarm: []
 

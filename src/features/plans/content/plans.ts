@@ -25,7 +25,7 @@ export const plans: readonly Plan[] = [
         welcome(5),
         { talk: why, minutes: 5, asks: [discussions.oneServer] },
         { lesson: 'first-swarm', who: 'everybody' },
-        { lesson: 'services-and-tasks', steps: ['create', 'find-it'], who: 'everybody' },
+        { lesson: 'services-and-tasks', steps: ['create', 'find-it'], who: 'shown' },
         { lesson: 'self-healing', steps: ['kill-one', 'how-it-died'], who: 'everybody' },
         { lesson: 'rolling-updates', steps: ['before', 'update'], who: 'everybody', late: 'all' },
         { talk: wrapUp, minutes: 5, asks: [discussions.repairs] },
@@ -45,7 +45,7 @@ export const plans: readonly Plan[] = [
         welcome(10),
         { talk: why, minutes: 5, asks: [discussions.oneServer] },
         { lesson: 'first-swarm', who: 'everybody' },
-        { lesson: 'services-and-tasks', who: 'everybody' },
+        { lesson: 'services-and-tasks', steps: ['create', 'find-it', 'mark-one', 'bad-image'], who: 'everybody' },
         { lesson: 'self-healing', who: 'pairs' },
         {
           lesson: 'node-failure',
@@ -73,7 +73,7 @@ export const plans: readonly Plan[] = [
         welcome(10),
         { talk: why, minutes: 5, asks: [discussions.oneServer] },
         { lesson: 'first-swarm', who: 'everybody' },
-        { lesson: 'services-and-tasks', who: 'everybody' },
+        { lesson: 'services-and-tasks', steps: ['create', 'find-it', 'mark-one', 'bad-image'], who: 'everybody' },
         { lesson: 'service-modes', who: 'everybody', late: ['switch-mode', 'three-owners'], fast: 'stuck-at-zero' },
         rest,
         { lesson: 'self-healing', who: 'pairs' },
@@ -98,8 +98,8 @@ export const plans: readonly Plan[] = [
     minutes: 390,
     days: [
       [
-        welcome(15),
-        { talk: why, minutes: 10, asks: [discussions.oneServer] },
+        welcome(10),
+        { talk: why, minutes: 5, asks: [discussions.oneServer] },
         { lesson: 'first-swarm', who: 'everybody' },
         { lesson: 'services-and-tasks', who: 'everybody' },
         { lesson: 'service-modes', who: 'everybody', fast: 'stuck-at-zero' },
@@ -114,7 +114,7 @@ export const plans: readonly Plan[] = [
         rest,
         { lesson: 'health-checks', who: 'everybody' },
         { lesson: 'stacks', who: 'everybody' },
-        { talk: wrapUp, minutes: 15, asks: [discussions.staying, discussions.repairs] },
+        { talk: wrapUp, minutes: 10, asks: [discussions.staying, discussions.repairs] },
       ],
       [
         welcome(5),
