@@ -70,7 +70,7 @@ steps:
       - docker service update -d --restart-delay 2s --restart-condition on-failure --restart-max-attempts 3 loop
     outputs:
       rested:
-        run: docker service ps loop
+        run: sleep 25; docker service ps loop
         columns: [NAME, CURRENT STATE, ERROR]
 
   exits-zero:

@@ -61,9 +61,25 @@ const listings = /docker service (ls|ps)/;
 
 /** By lesson, guide or challenge. */
 export const differences: Readonly<Record<string, readonly Difference[]>> = {
-  'self-healing': [{ steps: ['crash-loop'], matching: /docker service (ps|logs)/, reason: crashLoop }],
+  'self-healing': [{ steps: ['crash-loop'], matching: /docker service ps/, reason: crashLoop }],
   'node-failure': [
-    { steps: ['stop-engine'], matching: /docker service ls/, reason: justBack },
+    { steps: ['stop-engine', 'wont-start', 'why-down'], matching: /docker service ls/, reason: justBack },
+    {
+      steps: ['stop-engine', 'wont-start'],
+      matching: /systemctl status docker$/,
+      reason: {
+        en: "The engine's state is the same, but the recorder has its own unit file, and the lines from the journal differ.",
+        ko: '엔진의 상태는 같지만, 기록용 호스트는 유닛 파일이 다르고 함께 나오는 저널 내용도 달라요.',
+      },
+    },
+    {
+      steps: ['cut-cable'],
+      matching: /\bping -c 2 /,
+      reason: {
+        en: 'Both packets were lost, but ping took a few milliseconds longer.',
+        ko: '패킷이 모두 유실된 것은 같고, ping에 걸린 시간만 몇 밀리초 달라요.',
+      },
+    },
     {
       steps: ['cut-cable'],
       matching: /^\$ docker service ps web$/,

@@ -16,9 +16,10 @@ describeLessons(({ lesson, texts }) => {
   const { body } = texts.ko.steps.find(({ id }) => id === reviewed.id)!;
 
   it('has a review task with other names or numbers, and the right particles after them', () => {
-    expect(reviewed.variants).toBeDefined();
+    // Another fault makes it another task too.
+    expect(reviewed.variants ?? reviewed.faults).toBeDefined();
     expect(reviewTasks(lesson).flatMap(validateLesson)).toEqual([]);
-    for (const { words, step } of reviewed.variants!) {
+    for (const { words, step } of reviewed.variants ?? []) {
       const all = [...paragraphs(replaceInNodes(body, words)), step.goal.ko, ...hintSummaryOf(step, 'ko').text];
       expect(all.flatMap(wrongParticles)).toEqual([]);
     }
