@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../public/schemas/challenge.json
 number: 3
-after: rebalancing
+after: nodes
 stars: 1
 diagram: placement
 focus: web

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../public/schemas/challenge.json
 number: 4
-after: overlay-networks
+after: network-faults
 stars: 2
 diagram: networks
 focus: web
