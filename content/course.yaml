@@ -6,6 +6,19 @@ description:
 
 engine: 29
 
+core:
+  - first-swarm
+  - services-and-tasks
+  - service-modes
+  - self-healing
+  - node-failure
+  - rolling-updates
+  - failed-updates
+  - secrets
+  - ingress
+  - overlay-networks
+  - service-discovery
+
 parts:
   - title:
       en: Part 1 · First steps

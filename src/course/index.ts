@@ -24,7 +24,7 @@ export { CourseError } from './mistakes.ts';
 
 export interface Course extends Pick<
   Outline,
-  'id' | 'title' | 'description' | 'logo' | 'features' | 'lab' | 'languages' | 'parts'
+  'id' | 'title' | 'description' | 'logo' | 'features' | 'lab' | 'languages' | 'parts' | 'core'
 > {
   /** Whether it is our own course. */
   readonly isBuiltIn: boolean;
@@ -107,7 +107,7 @@ export async function loadCourse(folder = contentFolder, builtIn?: Course): Prom
     if ('lesson' in source) published.set(id, { ...source, lesson: { ...source.lesson, number } });
   }
   for (const { id } of challenges) published.set(id, { challenge: folder.challenge(id, outline).data, ...origin });
-  const { id, title, description, logo, features, lab, languages, parts } = outline;
+  const { id, title, description, logo, features, lab, languages, parts, core } = outline;
   return {
     id,
     title,
@@ -120,6 +120,7 @@ export async function loadCourse(folder = contentFolder, builtIn?: Course): Prom
     ...(logo && { logo }),
     ...(features && { features }),
     ...(lab && { lab }),
+    ...(core && { core }),
     challenges: challenges.sort((a, b) => a.number - b.number),
     documents: new Map([
       ...own.map(([name, { documents }]) => [name, documents] as const),

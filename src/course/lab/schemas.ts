@@ -267,6 +267,11 @@ export const courseFile = z.strictObject({
     )
     .min(1)
     .describe('The parts of the course, in order.'),
+  core: z
+    .array(listedLesson)
+    .min(1)
+    .optional()
+    .describe('The lessons of the [core route](lessons.md#the-core-route), in the order of the course.'),
   hosts: required(
     clusterFields.hosts,
     'The hosts of every lab, written [as in a lesson](#labyaml). By default, `swarm-manager`, `swarm-worker1` and `swarm-worker2`.',

@@ -9,8 +9,11 @@ import type { Folder } from '../files/folder.ts';
 import { folderAt } from '../files/lab-file-folder.ts';
 import type { Course } from '../index.ts';
 import { isSingleLesson } from '../read/single-lesson.ts';
+import { gapsIn } from '../taught/gaps.ts';
+import { loadVocabulary } from '../taught/vocabulary.ts';
 import { jobProver, type ProofJob } from './proof-jobs.ts';
 import { proveStages, stagesOf, type Part, type Proof } from './prove-lesson.ts';
+import { untaughtIn } from './prove-taught.ts';
 
 export interface ProofOptions {
   /** The folder of the only lesson or challenge to prove. */
@@ -39,6 +42,8 @@ export async function* proveEach(
   { threadsFor, onProgress, ...options }: ProofOptions = {},
 ): AsyncGenerator<Proof & { lesson: Lesson; path: string }> {
   const subjects = subjectsOf(course, root, options);
+  // These depend on the earlier lessons, so they're never cached with a proof.
+  const gaps = gapsIn(course, await loadVocabulary());
   const unproved = subjects.filter(({ cached }) => !cached);
   const work = unproved.reduce((sum, subject) => sum + workOf(subject), 0);
   const threads = threadsFor?.(work);
@@ -70,7 +75,14 @@ export async function* proveEach(
         if (!next.cached && !begun.has(next)) begun.set(next, prove(next));
       const { lesson, path, cached } = subject;
       const proof = cached ?? (await begun.get(subject)!);
-      yield { lesson, path, ...proof, warnings: [...(course.warnings.get(lesson.id) ?? []), ...proof.warnings] };
+      const untaught = untaughtIn(lesson, folderAt(path), gaps, course);
+      const mistakes = [...proof.mistakes, ...(course.isBuiltIn ? untaught : [])];
+      const warnings = [
+        ...(course.warnings.get(lesson.id) ?? []),
+        ...proof.warnings,
+        ...(course.isBuiltIn ? [] : untaught),
+      ];
+      yield { lesson, path, ...proof, mistakes, warnings };
     }
   } finally {
     pool.close();

@@ -9,7 +9,7 @@ const aboutAll = /\b(commands|review|teach)\b|\bchallenges\/?$/;
 
 /**
  * Tells which lessons, guides and challenges have to be read to find the mistakes of one: those whose steps it names, the
- * project that it continues, and any that may have its number.
+ * project that it continues, any that may have its number, and those that have to teach what its tasks need.
  *
  * @param only its folder
  */
@@ -20,9 +20,13 @@ export function neededFor(only: string, course: CourseFolder, outline: Outline):
   if (![...siblings, ...outline.guides].includes(own)) return () => false;
   try {
     const lesson = isChallenge ? undefined : course.lesson(own, outline);
-    const { number } = (lesson ?? course.challenge(own, outline)).data;
+    const { data } = lesson ?? course.challenge(own, outline);
+    const { number } = data;
     const { project, removed = [] } = lesson?.data ?? {};
-    const named = [own, project?.continues, ...removed.map(({ movedTo }) => movedTo?.lesson)];
+    const hasTasks = project !== undefined || lesson?.data.steps.some((step) => step.own);
+    const taughtUpTo = 'after' in data ? data.after : hasTasks ? own : '';
+    const teaching = outline.lessons.slice(0, outline.lessons.indexOf(taughtUpTo) + 1);
+    const named = [own, ...teaching, project?.continues, ...removed.map(({ movedTo }) => movedTo?.lesson)];
     const links = (lesson?.references ?? []).flatMap(({ kind, target }) => (kind === 'link' ? target : []));
     if (links.some((link) => !link.includes('://') && aboutAll.test(link))) return () => true;
     const linksToStepOf = (id: string): boolean => links.some((link) => link.includes(id) && link.includes('#'));

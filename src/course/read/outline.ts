@@ -43,6 +43,8 @@ export interface Outline {
   /** Lessons that `course.yaml` doesn't list are in a last part, so that their author notices them. */
   readonly parts: readonly Part[];
   readonly lessons: readonly string[];
+  /** The lessons of the short way through it, which newcomers take first. */
+  readonly core?: readonly string[];
   /** The lessons' folders that `course.yaml` doesn't list. */
   readonly drafts: readonly string[];
   /** Those of its lessons that come from our own course, each with the line of `course.yaml` that lists it. */
@@ -89,6 +91,8 @@ export function readOutline(root: string, { edition, withoutDrafts, only, isForC
   );
   mistakes.throwIfAny();
   const { listed, included } = readList(yaml, entries, namesOf(found));
+  const core = course!.core?.map(idOf);
+  if (core) checkCore(yaml, core, listed);
   const drafts = namesOf(found).filter((name) => !listed.includes(name));
   const others = withoutDrafts ? [] : drafts;
   const own = found.filter(({ name }) => !withoutDrafts || listed.includes(name));
@@ -118,6 +122,7 @@ export function readOutline(root: string, { edition, withoutDrafts, only, isForC
     languages: languagesOf(all),
     parts: others.length > 0 ? [...parts, { title: unlisted, lessons: others }] : parts,
     lessons,
+    ...(core && { core }),
     drafts,
     included,
     guides: namesOf(guides),
@@ -144,6 +149,13 @@ function readList(yaml: YamlFile, parts: readonly { lessons: string[] }[], folde
       listed.push(id);
     }
   return { listed, included };
+}
+
+function checkCore(yaml: YamlFile, core: readonly string[], listed: readonly string[]): void {
+  for (const [i, id] of core.entries())
+    if (!listed.includes(id)) yaml.report(['core', i], `No part lists "${id}". ${suggest(id, listed)}`);
+    else if (i > 0 && listed.indexOf(id) <= listed.indexOf(core[i - 1]!))
+      yaml.report(['core', i], 'List the lessons once each, in the order of the course.');
 }
 
 /** The folders that have a text. `pages` holds our site's other texts. */

@@ -1,0 +1,7 @@
+/* Exports for programs that read command lines without running them: the tables of `docker`, and the shell's builtins. */
+
+export { synopses } from '../../emulator/bash/builtins/synopses.ts';
+export { changed, declare, type Flag } from '../../emulator/docker/flags/declare.ts';
+export { groups, top } from '../../emulator/docker/groups.ts';
+export { rootFlags } from '../../emulator/docker/usage.ts';
+export { clients } from '../../emulator/docker/versions.ts';
