@@ -92,7 +92,7 @@ export interface Cause {
   readonly level: 1 | 2 | 3;
   /** No general remedy undoes it: rolling back, reverting and redeploying, restarting, or flushing the firewall. */
   readonly isStubborn?: true;
-  /** The ID of the lesson that explains it. */
+  /** The ID of the lesson that its review recommends. Who is ready for it follows from its commands: see `readiness.ts`. */
   readonly lesson: string;
   readonly area: Area;
   /** Areas, and IDs of causes, that it can't be combined with; `all` if it only occurs alone. */

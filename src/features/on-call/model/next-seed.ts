@@ -4,13 +4,13 @@ import { formatIncidentId, generatorVersion, maxSeed, type Difficulty, type Inci
 
 /** Lists an incident's causes without generating it. */
 export type Planner = (id: IncidentId) => {
-  readonly causes: readonly { readonly lesson: string; readonly area: string }[];
+  readonly causes: readonly { readonly id: string; readonly area: string }[];
 };
 
 export interface Wishes {
   readonly difficulty: Difficulty;
-  /** The lessons that the learner has finished. Undefined allows any cause. */
-  readonly lessons: ReadonlySet<string> | undefined;
+  /** The IDs of the causes that the learner is ready for. Undefined allows any cause. */
+  readonly ready: ReadonlySet<string> | undefined;
   /** The incidents that the learner has opened, the latest first. */
   readonly played: readonly IncidentId[];
 }
@@ -21,14 +21,14 @@ const searchLimit = 3_000;
 const varietyLimit = 300;
 
 /**
- * Finds an incident that the learner hasn't played and whose causes are all explained in their lessons. If possible, its
- * causes are of another kind than those of the last incident. Returns undefined if the lessons don't cover any.
+ * Finds an incident that the learner hasn't played and whose causes they're all ready for. If possible, its
+ * causes are of another kind than those of the last incident. Returns undefined if there is none.
  *
  * @param random a fraction in [0, 1), which decides where the search starts
  */
 export function nextIncident(wishes: Wishes, plan: Planner, random: number): IncidentId | undefined {
-  const { difficulty, lessons, played } = wishes;
-  if (lessons?.size === 0) return undefined;
+  const { difficulty, ready, played } = wishes;
+  if (ready?.size === 0) return undefined;
   const seen = new Set(played.map(formatIncidentId));
   const lastAreas = new Set(played[0] ? plan(played[0]).causes.map(({ area }) => area) : []);
   const start = Math.floor(random * maxSeed);
@@ -37,7 +37,7 @@ export function nextIncident(wishes: Wishes, plan: Planner, random: number): Inc
     const id = { version: generatorVersion, difficulty, seed: ((start + i) % maxSeed) + 1 };
     if (seen.has(formatIncidentId(id))) continue;
     const { causes } = plan(id);
-    if (lessons && !causes.every(({ lesson }) => lessons.has(lesson))) continue;
+    if (ready && !causes.every((cause) => ready.has(cause.id))) continue;
     if (!causes.some(({ area }) => lastAreas.has(area))) return id;
     if (!similar) [similar, end] = [id, i + varietyLimit];
   }

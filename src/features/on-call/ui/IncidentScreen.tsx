@@ -7,7 +7,7 @@ import { retireLab } from '../../../client/storage/lab-write.ts';
 import { generateIncident } from '../model/generate.ts';
 import type { IncidentId } from '../model/id.ts';
 import type { EndedIncident, IncidentAttempt } from './state/incident.ts';
-import type { LessonSteps } from './state/next-incident.ts';
+import type { CourseLessons } from './state/next-incident.ts';
 import { OnCallHistory } from './state/on-call-history.ts';
 import { fill, type Locale, type Messages } from '../../../ui/words/index.ts';
 import { incidentWords } from '../words/index.ts';
@@ -22,7 +22,7 @@ interface Props {
   locale: Locale;
   id: IncidentId;
   store: LabStore;
-  lessons: LessonSteps;
+  lessons: CourseLessons;
   lessonTitles: Readonly<Record<string, string>>;
 }
 

@@ -5,7 +5,7 @@ import { formatIncidentId, type IncidentIdProblem } from '../model/id.ts';
 import { formatShiftId } from '../model/shift/id.ts';
 import { browserStore } from '../../../ui/storage/browser-store.ts';
 import { incidentIn, type BadIncidentLink } from './state/incident-address.ts';
-import type { LessonSteps } from './state/next-incident.ts';
+import type { CourseLessons } from './state/next-incident.ts';
 import { shiftIn } from './shift/shift-address.ts';
 import { fill, type Locale } from '../../../ui/words/index.ts';
 import { commonWords } from '../../../ui/words/sections/common.ts';
@@ -25,7 +25,7 @@ interface Props {
   keywords: string | undefined;
   /** The address of the front page in the page's language, which is also the folder of the lessons. */
   siteRoot: string;
-  lessons: LessonSteps;
+  lessons: CourseLessons;
   /** By the lesson's ID. */
   lessonTitles: Readonly<Record<string, string>>;
 }

@@ -2,7 +2,7 @@ import type { ComponentChildren, JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { dailyIncident, type CalendarDay } from '../model/daily.ts';
 import { formatIncidentId } from '../model/id.ts';
-import { browserHistory, finishedLessons, type LessonSteps } from './state/next-incident.ts';
+import { browserHistory, learnersCauses, type CourseLessons } from './state/next-incident.ts';
 import { calendarDay, type PlayedIncidents } from './state/on-call-history.ts';
 import type { Locale } from '../../../ui/words/index.ts';
 import { incidentWords, onCallStartWords } from '../words/index.ts';
@@ -15,7 +15,7 @@ import * as css from './on-call-start.module.css';
 
 interface Props {
   locale: Locale;
-  lessons: LessonSteps;
+  lessons: CourseLessons;
   /** The address at which saved work is exported. */
   workHref: string;
   /** Further ways to start, each a `<section>` with an `<h2>`. */
@@ -25,7 +25,7 @@ interface Props {
 /** The on-call page until an incident is chosen. It depends on the date and on storage, so it can't be prerendered. */
 export function Start({ locale, lessons, workHref, children }: Props): JSX.Element {
   const w = onCallStartWords[locale];
-  const { today, played, finished } = useLearner(lessons);
+  const { today, played, ready } = useLearner(lessons);
   const { results = [], unfinished = [] } = played ?? {};
   const daily = formatIncidentId(dailyIncident(today));
   return (
@@ -34,7 +34,7 @@ export function Start({ locale, lessons, workHref, children }: Props): JSX.Eleme
       <p>{incidentWords[locale].intro}</p>
       <StartToday locale={locale} today={today} played={{ results, unfinished }} />
       <Unfinished locale={locale} incidents={unfinished.filter(({ id }) => formatIncidentId(id) !== daily)} />
-      <StartNew locale={locale} finished={finished} />
+      <StartNew locale={locale} ready={ready} />
       <StartByNumber locale={locale} />
       {children}
       <RecentResults locale={locale} results={results} />
@@ -54,20 +54,21 @@ interface Learner {
   readonly today: CalendarDay;
   /** Undefined if storage is blocked. */
   readonly played: PlayedIncidents | undefined;
-  readonly finished: ReadonlySet<string>;
+  /** Undefined until they have finished a lesson. */
+  readonly ready: ReadonlySet<string> | undefined;
 }
 
-const readLearner = (lessons: LessonSteps): Learner => ({
+const readLearner = (lessons: CourseLessons): Learner => ({
   today: calendarDay(new Date()),
   played: browserHistory().read(),
-  finished: finishedLessons(lessons),
+  ready: learnersCauses(lessons),
 });
 
 /** Milliseconds between checks for midnight. A single long timer would be late after the computer has slept. */
 const dateCheckInterval = 30_000;
 
 /** The date and the learner's stored work, updated overnight and when another tab changes something. */
-function useLearner(lessons: LessonSteps): Learner {
+function useLearner(lessons: CourseLessons): Learner {
   const [learner, setLearner] = useState(() => readLearner(lessons));
   useEffect(() => {
     const update = (): void => setLearner(readLearner(lessons));

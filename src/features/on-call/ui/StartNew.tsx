@@ -8,13 +8,13 @@ import { incidentWords, onCallStartWords } from '../words/index.ts';
 import { incidentHref } from './StartPlayed.tsx';
 import * as css from './on-call-start.module.css';
 
-/** Starts an incident that the learner hasn't played, by default one that their finished lessons explain. */
-export function StartNew({ locale, finished }: { locale: Locale; finished: ReadonlySet<string> }): JSX.Element {
+/** Starts an incident that the learner hasn't played, by default one whose causes they're ready for. */
+export function StartNew({ locale, ready }: { locale: Locale; ready: ReadonlySet<string> | undefined }): JSX.Element {
   const w = onCallStartWords[locale];
   const [isAnyCause, setAnyCause] = useState(() => preference('any-cause') === 'true');
   const [problem, setProblem] = useState<{ is: 'noMatch' | 'notLoaded'; difficulty: Difficulty }>();
-  const start = (difficulty: Difficulty, isAny = isAnyCause || finished.size === 0): void => {
-    pickIncident(difficulty, isAny ? undefined : finished).then(
+  const start = (difficulty: Difficulty, isAny = isAnyCause): void => {
+    pickIncident(difficulty, isAny ? undefined : ready).then(
       (id) => (id ? location.assign(incidentHref(id)) : setProblem({ is: 'noMatch', difficulty })),
       () => setProblem({ is: 'notLoaded', difficulty }),
     );
@@ -34,7 +34,7 @@ export function StartNew({ locale, finished }: { locale: Locale; finished: Reado
           </button>
         ))}
       </div>
-      {finished.size === 0 ? (
+      {!ready ? (
         <p class={css.note}>{w.noLessons}</p>
       ) : (
         <label class={css.anyCause}>

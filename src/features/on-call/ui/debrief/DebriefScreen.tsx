@@ -6,7 +6,7 @@ import { formatIncidentId } from '../../model/id.ts';
 import { shareText } from './incident-share.ts';
 import { pageAddress } from '../../../../ui/layout/site-root.ts';
 import type { EndedIncident } from '../state/incident.ts';
-import type { LessonSteps } from '../state/next-incident.ts';
+import type { CourseLessons } from '../state/next-incident.ts';
 import { calendarDay, type OnCallHistory } from '../state/on-call-history.ts';
 import type { Locale } from '../../../../ui/words/index.ts';
 import { OnCallPage } from '../OnCallPage.tsx';
@@ -19,7 +19,7 @@ interface Props {
   ended: EndedIncident;
   store: LabStore;
   played: OnCallHistory;
-  lessons: LessonSteps;
+  lessons: CourseLessons;
   /** By the lesson's ID. */
   lessonTitles: Readonly<Record<string, string>>;
   onReplay: (at: Micros) => void;
@@ -51,7 +51,7 @@ export function DebriefScreen({ played, lessons, lessonTitles, onRetry, ...props
         {(debrief) => (
           <>
             <ShareResult locale={locale} text={shareText(debrief, context, locale)} />
-            <NextSteps {...{ locale, onRetry }} difficulty={id.difficulty} lessonSteps={lessons} />
+            <NextSteps {...{ locale, onRetry }} difficulty={id.difficulty} lessons={lessons} />
           </>
         )}
       </IncidentDebrief>

@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { formatIncidentId, type Difficulty } from '../../model/id.ts';
-import { finishedLessons, pickIncident, type LessonSteps } from '../state/next-incident.ts';
+import { learnersCauses, pickIncident, type CourseLessons } from '../state/next-incident.ts';
 import { preference } from '../../../../ui/storage/preferences.ts';
 import type { Locale } from '../../../../ui/words/index.ts';
 import { incidentDebriefWords } from '../../words/index.ts';
@@ -11,18 +11,17 @@ import * as css from './incident-review.module.css';
 interface Props {
   locale: Locale;
   difficulty: Difficulty;
-  lessonSteps: LessonSteps;
+  lessons: CourseLessons;
   onRetry: () => void;
 }
 
 /** Try again, or go on to a new incident of the same difficulty. */
-export function NextSteps({ locale, difficulty, lessonSteps, onRetry }: Props): JSX.Element {
+export function NextSteps({ locale, difficulty, lessons, onRetry }: Props): JSX.Element {
   const w = incidentDebriefWords[locale];
   const [hasFailed, setFailed] = useState(false);
   const next = async (): Promise<void> => {
-    const finished = finishedLessons(lessonSteps);
-    const isAnyCause = finished.size === 0 || preference('any-cause') === 'true';
-    const id = await pickIncident(difficulty, isAnyCause ? undefined : finished);
+    const isAnyCause = preference('any-cause') === 'true';
+    const id = await pickIncident(difficulty, isAnyCause ? undefined : learnersCauses(lessons));
     // If the finished lessons cover no such incident, the start screen offers what else there is.
     location.assign(id ? `#incident=${formatIncidentId(id)}` : location.pathname);
   };

@@ -2,30 +2,38 @@ import { localValues } from '../../../../client/storage/browser.ts';
 import { progressKey } from '../../../../client/storage/progress-store.ts';
 import type { Difficulty, IncidentId } from '../../model/id.ts';
 import { nextIncident } from '../../model/next-seed.ts';
+import { readyCauses, type Syllabus } from '../../model/readiness.ts';
 import { isDone, storedLesson } from '../../../../ui/storage/course-progress.ts';
 import { storagePrefix } from '../../../../ui/storage/course-storage.ts';
 import { OnCallHistory } from './on-call-history.ts';
 
-/** The step IDs of each lesson, as `revisionsAsText` writes them, by the lesson's ID. */
-export type LessonSteps = Readonly<Record<string, string>>;
+/** What the page knows about the course's lessons. */
+export interface CourseLessons {
+  /** The step IDs of each lesson, as `revisionsAsText` writes them, by the lesson's ID. */
+  readonly steps: Readonly<Record<string, string>>;
+  readonly syllabus: Syllabus;
+}
 
 /** The incidents that were played in this browser. */
 export const browserHistory = (): OnCallHistory => new OnCallHistory(localValues(storagePrefix()));
 
-export const finishedLessons = (lessons: LessonSteps): Set<string> =>
-  new Set(Object.keys(lessons).filter((id) => isDone(storedLesson(id, progressKey(id), lessons[id]!))));
+/** The causes that the learner in this browser is ready for. Undefined if they haven't finished any lesson. */
+export function learnersCauses({ steps, syllabus }: CourseLessons): Set<string> | undefined {
+  const finished = Object.keys(steps).filter((id) => isDone(storedLesson(id, progressKey(id), steps[id]!)));
+  return finished.length > 0 ? readyCauses(syllabus, finished) : undefined;
+}
 
 /**
  * Picks a new incident for the learner in this browser. Rejects if the list of causes can't be loaded.
  *
- * @param lessons allows only causes from these lessons; the result is undefined if they don't cover any incident
+ * @param ready allows only these causes; the result is undefined if they make up no incident
  */
 export async function pickIncident(
   difficulty: Difficulty,
-  lessons: ReadonlySet<string> | undefined,
+  ready: ReadonlySet<string> | undefined,
 ): Promise<IncidentId | undefined> {
   const { planIncident } = await import('../../model/plan.ts');
   const { results = [], unfinished = [] } = browserHistory().read() ?? {};
   const played = [...results, ...unfinished].sort((a, b) => b.at - a.at).map(({ id }) => id);
-  return nextIncident({ difficulty, lessons, played }, planIncident, Math.random());
+  return nextIncident({ difficulty, ready, played }, planIncident, Math.random());
 }

@@ -13,7 +13,7 @@ export const onCallStart = {
   unfinished: 'Unfinished',
   began: 'Started {date}',
   another: 'A new incident',
-  anyCause: "Include causes from lessons I haven't finished",
+  anyCause: "Include causes that my lessons haven't covered",
   noLessons: "You haven't finished a lesson yet, so you can get any cause. Hints can guide you to the fix.",
   noMatch: "The lessons you've finished don't cover an incident of this difficulty yet.",
   startAnyway: 'Start with any cause',

@@ -14,7 +14,7 @@ export const onCallStart: typeof en.onCallStart = {
   unfinished: '대응 중인 장애',
   began: '{date} 시작',
   another: '새 장애',
-  anyCause: '아직 마치지 않은 수업의 원인도 포함',
+  anyCause: '아직 배우지 않은 원인도 포함',
   noLessons: '아직 마친 수업이 없어서 어떤 원인이든 나올 수 있어요. 막히면 힌트를 따라가 보세요.',
   noMatch: '지금까지 마친 수업만으로 풀 수 있는 장애가 이 난이도에는 아직 없어요.',
   startAnyway: '원인 상관없이 시작',
