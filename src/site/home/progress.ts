@@ -1,24 +1,42 @@
 import { fill } from '../../ui/words/index.ts';
-import { continuation, isDone, solvedIn, storedLesson, type LessonState } from '../../ui/storage/course-progress.ts';
+import {
+  continuation,
+  isDone,
+  solvedIn,
+  storedLesson,
+  type Continuation,
+  type LessonState,
+} from '../../ui/storage/course-progress.ts';
 import { lastLessonKey } from '../../client/storage/progress-store.ts';
 import { inCourse } from '../../ui/storage/course-storage.ts';
 import { localStore } from '../../ui/storage/safe-store.ts';
-import { isOnRoute } from '../compose-route/remembered.ts';
+import { isOnRoute } from '../routes/remembered.ts';
+import { queryOf } from '../routes/route.ts';
 import * as css from './course-path.module.css';
 import * as frontPageCss from '../../ui/layout/front-page.module.css';
 import * as stepBarsCss from '../../ui/lesson/steps/step-bars.module.css';
 
 const linkOf = (id: string): HTMLAnchorElement => document.querySelector(`a[data-id="${CSS.escape(id)}"]`)!;
 
+type ListedLesson = LessonState & { role: string; isCore: boolean };
+
 /** The lessons and projects of a part, with what this browser has stored of them. */
-function statesIn(part: Element): (LessonState & { role: string })[] {
+function statesIn(part: Element): ListedLesson[] {
   const all = [...part.querySelectorAll<HTMLElement>('[data-lesson]')].map(({ dataset }) => ({
     ...storedLesson(dataset['id']!, dataset['lesson']!, dataset['steps']!),
     role: dataset['role']!,
+    isCore: 'core' in dataset,
   }));
   const projects = all.filter(({ role }) => role === 'project');
   const isPassed = projects.length > 0 && projects.every(isDone);
   return all.map((each) => ({ ...each, isOptional: isPassed || each.role === 'primer' }));
+}
+
+/** Where a learner on the core route continues: along it, and then with the lessons that it left out. */
+function alongCore(lessons: readonly ListedLesson[], last: string | undefined): Continuation | undefined {
+  const route = lessons.filter(({ isCore, role }) => isCore || role === 'primer');
+  const rest = lessons.filter(({ isCore, role }) => !isCore && role === 'lesson');
+  return continuation(route, last) ?? continuation(rest, undefined);
 }
 
 /** Marks finished and started lessons, shows how far the learner is, and lets the first button continue from there. */
@@ -44,9 +62,13 @@ export function showProgress(): void {
     lessons.filter(({ role }) => role === 'project'),
   );
   const button = document.querySelector<HTMLAnchorElement>('[data-continue]')!;
-  const next = continuation(lessons, localStore.readText(inCourse(lastLessonKey)));
+  const last = localStore.readText(inCourse(lastLessonKey));
+  const isOnCore = isOnRoute('core') && lessons.some(({ isCore }) => isCore);
+  for (const { id, isCore, role } of isOnCore ? lessons : [])
+    if (isCore || role === 'primer') linkOf(id).search = queryOf('core');
+  const next = (isOnCore ? alongCore(lessons, last) : undefined) ?? continuation(lessons, last);
   const route = document.querySelector<HTMLElement>('[data-resume-route]');
-  if (route && isOnRoute()) {
+  if (route && isOnRoute('compose')) {
     route.querySelector('span')!.textContent = route.dataset['resumeRoute']!;
     route.classList.add('primary');
     button.classList.remove('primary');

@@ -35,6 +35,8 @@ export class Edition {
   readonly parts: Course['parts'];
   readonly lab: Course['lab'];
   readonly lessons: readonly Lesson[];
+  /** The lessons of its core route. Empty if it has none. */
+  readonly core: readonly Lesson[];
   readonly guides: readonly Lesson[];
   readonly challenges: readonly Challenge[];
   /** The commands that the course teaches, in its order, without those of a primer. */
@@ -55,6 +57,7 @@ export class Edition {
     this.parts = course.parts;
     this.lab = course.lab;
     this.lessons = course.lessons;
+    this.core = course.lessons.filter(({ id }) => course.core?.includes(id));
     this.guides = course.guides;
     this.challenges = course.challenges;
     this.pages = new Set(pagesOf(course));

@@ -1,6 +1,6 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { common as en } from '../../../src/ui/words/en/index.ts';
-import { routeLessons } from '../../../src/site/compose-route/route.ts';
+import { composeLessons } from '../../../src/site/routes/compose.ts';
 import { siteLinkWords } from '../../../src/ui/words/sections/site-link.ts';
 import { homeWords } from '../../../src/ui/words/sections/home.ts';
 import { violations } from '../../support/axe.ts';
@@ -123,7 +123,7 @@ test('Next follows the Compose route in either language, and the course without 
   await expect(next).toHaveJSProperty('pathname', '/en/rolling-updates/');
   await page.locator('[data-opens="menu"][data-part="learn"]:visible').first().click();
   const route = page.getByRole('dialog').getByRole('region', { name: siteLinkWords.en.links.fromCompose.name });
-  await expect(route.getByRole('link')).toHaveCount(routeLessons.length + 1);
+  await expect(route.getByRole('link')).toHaveCount(composeLessons.length + 1);
   await expect(route.locator('[aria-current]')).toContainText('Services and tasks');
   await expect(route.getByRole('link').first()).toHaveJSProperty('search', '?route=compose');
   await page.keyboard.press('Escape');
@@ -141,4 +141,37 @@ test('Next follows the Compose route in either language, and the course without 
   await expect(next).toHaveJSProperty('pathname', '/en/service-modes/');
   await page.locator('[data-opens="menu"][data-part="learn"]:visible').first().click();
   await expect(page.getByRole('dialog').getByRole('link', { name: 'Services and tasks' })).toHaveCount(1);
+});
+
+test('New to Swarm starts the core route, which the front page resumes and which ends in the rest', async ({
+  page,
+}) => {
+  const { core, ways } = homeWords.en;
+  const next = page.locator('[data-way-on]').first();
+  const resume = page.locator('[data-continue]');
+  const openLesson = async (id: string, query: string): Promise<void> => {
+    await page.goto(`/en/${id}/${query}`);
+    await expect.poll(() => page.evaluate(() => localStorage.getItem('swarmbox:last-lesson'))).toBe(id);
+  };
+  await page.goto('/en/');
+  await expect(resume).toHaveAttribute('href', /first-swarm\/\?route=core$/);
+  await page.getByRole('link', { name: ways.learn.primer }).click();
+  await expect(next).toHaveAttribute('href', /first-swarm\/\?route=core$/);
+
+  await openLesson('node-failure', '?route=core');
+  await expect(next).toHaveAttribute('href', /rolling-updates\/\?route=core$/);
+  await page.locator('[data-opens="menu"][data-part="learn"]:visible').first().click();
+  const menu = page.getByRole('dialog').getByRole('region', { name: core.name });
+  await expect(menu.getByRole('link').last()).toHaveText(core.rest);
+  await page.goto('/en/');
+  await expect(resume).toHaveAttribute('href', /node-failure\/\?route=core$/);
+
+  await openLesson('service-discovery', '?route=core');
+  await expect(next).toContainText(core.rest);
+  await expect(next).toHaveAttribute('href', /rebalancing\/$/);
+
+  await openLesson('node-failure', '');
+  await expect(next).toHaveAttribute('href', /rebalancing\/$/);
+  await page.goto('/en/');
+  await expect(resume).toHaveAttribute('href', /node-failure\/$/);
 });

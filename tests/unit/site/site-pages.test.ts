@@ -6,7 +6,7 @@ import type { Course } from '../../../src/course/index.ts';
 import { reservedNames, textPages } from '../../../src/course/site-pages.ts';
 import { reviewedStep } from '../../../src/lessons/model/review-task.ts';
 import { manualPages } from '../../../src/publish/manual/manual-files.ts';
-import { routeLessons } from '../../../src/site/compose-route/route.ts';
+import { composeLessons } from '../../../src/site/routes/compose.ts';
 import { hoursOf } from '../../../src/site/home/hours.ts';
 import { planPages } from '../../../src/site/render/built-in-pages.ts';
 import { brokenReferences } from '../../../src/ui/render/references.ts';
@@ -66,8 +66,8 @@ test('the top bar has a link instead of a menu with one entry', () => {
 });
 
 test("the Compose route is in the course's order, and takes about two hours", () => {
-  const lessons = course.lessons.filter(({ id }) => routeLessons.includes(id));
-  expect(lessons.map(({ id }) => id)).toEqual(routeLessons);
+  const lessons = course.lessons.filter(({ id }) => composeLessons.includes(id));
+  expect(lessons.map(({ id }) => id)).toEqual(composeLessons);
   expect(hoursOf(lessons)).toBe(2);
   expect(reservedNames).not.toContain('from-compose');
 });

@@ -48,7 +48,7 @@ export const home = {
     hours: 'about {n} hours',
     learn: {
       title: 'New to Swarm',
-      about: 'From your first swarm to production.',
+      about: 'Take the {n} core lessons, then the rest.',
       primer: 'New to containers?',
     },
     move: {
@@ -64,6 +64,12 @@ export const home = {
       start: 'Troubleshoot',
       errors: 'Look up an error',
     },
+  },
+  core: {
+    name: 'Core route',
+    mark: 'Core',
+    note: 'The core route is the short way through the course: the {n} {n|lesson|lessons} marked Core, in about {minutes} minutes.',
+    rest: 'The rest of the course',
   },
   route: {
     lead: 'You have an app on one server, and need it on several. These {n} lessons take about {hours} hours, and then you convert your own.',

@@ -48,7 +48,7 @@ export const home: typeof en.home = {
     hours: '약 {n}시간',
     learn: {
       title: '스웜이 처음이라면',
-      about: '첫 스웜부터 실제 운영까지 차근차근 배워요.',
+      about: '핵심 수업 {n}개부터 차근차근 배워요.',
       primer: '컨테이너부터 배우기',
     },
     move: {
@@ -64,6 +64,12 @@ export const home: typeof en.home = {
       start: '장애 진단하기',
       errors: '오류 메시지로 찾기',
     },
+  },
+  core: {
+    name: '핵심 코스',
+    mark: '핵심',
+    note: '‘핵심’ 표시가 붙은 수업 {n}개가 핵심 코스예요. {minutes}분쯤이면 꼭 필요한 내용을 먼저 익힐 수 있어요.',
+    rest: '나머지 수업',
   },
   route: {
     lead: '서버 한 대에서 돌리던 앱을 여러 대로 옮겨야 하나요? {hours}시간쯤 걸리는 수업 {n}개를 마치고, 내 앱을 변환해 보세요.',

@@ -2,7 +2,7 @@ import type { Course } from '../../course/index.ts';
 
 /* The shortest way through the course for someone who has a Compose app to move. It ends at their own app. */
 
-export const routeParts: Course['parts'] = [
+export const composeParts: Course['parts'] = [
   {
     title: { en: 'From one server to three', ko: '서버 한 대에서 세 대로' },
     lessons: ['first-swarm', 'services-and-tasks'],
@@ -21,7 +21,4 @@ export const routeParts: Course['parts'] = [
   },
 ];
 
-export const routeLessons = routeParts.flatMap(({ lessons }) => lessons);
-
-/** A lesson whose address has this query leads on along the route. */
-export const routeQuery = '?route=compose';
+export const composeLessons = composeParts.flatMap(({ lessons }) => lessons);
