@@ -1,20 +1,10 @@
-import type { Pause, Plan, Talk } from '../model/plan.ts';
+import type { Plan } from '../model/plan.ts';
+import type { Course } from '../model/schedule.ts';
+import { corePlan, corePlanId } from './core-plan.ts';
 import { discussions } from './discussions.ts';
+import { lunch, rest, welcome, why, wrapUp } from './parts.ts';
 
-const rest: Pause = { pause: 'short', minutes: 15 };
-const lunch: Pause = { pause: 'lunch', minutes: 60 };
-const why = { ko: '서버 한 대로는 왜 부족할까요?', en: "Why one server isn't enough" };
-const wrapUp = { ko: '돌아보기', en: 'Wrap-up' };
-
-const welcome = (minutes: number): Talk => ({
-  talk: { ko: '인사와 접속', en: 'Welcome and joining' },
-  joining: true,
-  minutes,
-  asks: [],
-});
-
-/** The plans of the page `teach/`, each with a page of its own. */
-export const plans: readonly Plan[] = [
+const fixedPlans: readonly Plan[] = [
   {
     id: 'hour',
     title: { ko: '한 시간', en: 'An hour' },
@@ -97,10 +87,10 @@ export const plans: readonly Plan[] = [
         { lesson: 'self-healing', who: 'pairs' },
         { lesson: 'node-failure', who: 'pairs' },
         { lesson: 'rebalancing', who: 'pairs' },
-        { challenge: 'lazy-node', who: 'pairs', late: 'all' },
         lunch,
         { lesson: 'rolling-updates', who: 'everybody' },
         { lesson: 'failed-updates', who: 'everybody', late: ['canary', 'continue'] },
+        { challenge: 'half-and-half', who: 'pairs', late: 'all' },
         rest,
         { lesson: 'health-checks', who: 'everybody' },
         { lesson: 'stacks', who: 'everybody' },
@@ -125,3 +115,15 @@ export const plans: readonly Plan[] = [
     ],
   },
 ];
+
+export const planIds = [...fixedPlans.map(({ id }) => id), corePlanId];
+
+/** The plans of the page `teach/`, each with a page of its own, from the shortest to the longest. */
+export const plansOf = (course: Course & { readonly core: readonly { readonly id: string }[] }): Plan[] =>
+  [
+    ...fixedPlans,
+    corePlan(
+      course,
+      course.core.map(({ id }) => id),
+    ),
+  ].sort((a, b) => a.days.length - b.days.length || a.minutes - b.minutes);

@@ -1,4 +1,4 @@
-import { plans } from '../content/plans.ts';
+import { plansOf } from '../content/plans.ts';
 import type { AgendaItem } from './agenda.ts';
 import { asLesson } from '../../../lessons/model/challenge.ts';
 import type { Plan } from './plan.ts';
@@ -47,7 +47,7 @@ export const dayId = ({ id, days }: Plan, day: number): string => (days.length >
 export function planChoices({ course, site }: App.Locals): PlanChoice[] {
   if (!site.isBuiltIn) return [];
   const { locale } = course;
-  return plans.flatMap((plan) =>
+  return plansOf(course).flatMap((plan) =>
     scheduleOf(plan, course).map((slots, day) => ({
       id: dayId(plan, day),
       title: [plan.title[locale], ...(plan.days.length > 1 ? [fill(planWords[locale].day, { n: day + 1 })] : [])].join(

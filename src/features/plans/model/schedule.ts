@@ -78,7 +78,7 @@ function slotOf(part: Part, course: Course): Omit<Slot, 'at'> {
  * The parts of each day, with their times.
  * @throws Error if the plan names a lesson, step or challenge that does not exist
  */
-export const scheduleOf = (plan: Plan, course: Course): Slot[][] =>
+export const scheduleOf = (plan: Pick<Plan, 'days'>, course: Course): Slot[][] =>
   plan.days.map((parts) => {
     let at = 0;
     return parts.map((part) => {

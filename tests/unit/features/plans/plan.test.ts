@@ -1,5 +1,5 @@
 import { describe, expect, it, test } from 'vitest';
-import { plans } from '../../../../src/features/plans/content/plans.ts';
+import { planIds, plansOf } from '../../../../src/features/plans/content/plans.ts';
 import type { Part, Plan } from '../../../../src/features/plans/model/plan.ts';
 import { course } from '../../../../src/course/built-in.ts';
 import { clockAfter } from '../../../../src/features/plans/model/clock.ts';
@@ -8,6 +8,8 @@ import { usagesOf } from '../../../../src/ui/lesson/recall/taught-commands.ts';
 import { scheduleOf } from '../../../../src/features/plans/model/schedule.ts';
 
 const { lessons } = course;
+const core = lessons.filter(({ id }) => course.core!.includes(id));
+const plans = plansOf({ ...course, core });
 
 const planOf = (...parts: Part[]): Plan => ({
   id: 'x',
@@ -70,6 +72,16 @@ test('the minutes of a part follow from its lesson, its steps and who works', ()
 test('half a day includes stacks', () => {
   expect(plans.find(({ id }) => id === 'half-day')!.days[0]).toContainEqual({ lesson: 'stacks', who: 'everybody' });
 });
+
+test("the core route's plan has its lessons, and grows with their minutes", () => {
+  const [plan, longer] = [lessons, lessons.map((each) => ({ ...each, minutes: each.minutes + 10 }))].map((all) =>
+    plansOf({ ...course, lessons: all, core }).find(({ id }) => id === 'core'),
+  );
+  expect(plan!.days.flat().flatMap((part) => ('lesson' in part ? part.lesson : []))).toEqual(course.core);
+  expect(longer!.minutes).toBeGreaterThanOrEqual(plan!.minutes + 15 * core.length);
+});
+
+test('every plan has a page', () => expect(plans.map(({ id }) => id).sort()).toEqual(planIds.toSorted()));
 
 test('a plan that names a step which is gone has no schedule', () => {
   expect(() => scheduleOf(planOf({ lesson: lessons[0]!.id, steps: ['gone'], who: 'shown' }), course)).toThrow('gone');
