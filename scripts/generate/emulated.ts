@@ -1,6 +1,7 @@
 import type { CommandRow, Family } from 'virtual:emulated';
 import type { Plugin } from 'vite';
 import { dockerCommands } from './docker-commands.ts';
+import { loadVocabulary } from '../../src/course/taught/vocabulary.ts';
 import type { Flag } from '../../src/emulator/docker/flags/declare.ts';
 import { refused } from '../../src/emulator/docker/groups.ts';
 import { shortcuts } from '../../src/emulator/docker/shortcuts.ts';
@@ -41,11 +42,11 @@ const name = 'virtual:emulated';
 
 /**
  * Provides the module `virtual:emulated` to pages: the groups of commands, the steps of the course that were checked on a
- * real swarm, and the stored conformance score (percent). It reads everything at once, because the loader of the
- * configuration no longer exists when the first page is built.
+ * real swarm, the stored conformance score (percent), and the names of all flags. It reads everything at once, because
+ * the loader of the configuration no longer exists when the first page is built.
  */
 export async function emulated(): Promise<Plugin> {
-  const data = { families: await families(), coverage, score: score.loose };
+  const data = { families: await families(), coverage, score: score.loose, vocabulary: [...(await loadVocabulary())] };
   const code = Object.entries(data).map(([key, value]) => `export const ${key} = ${JSON.stringify(value)};\n`);
   return {
     name: 'swarmbox:emulated',

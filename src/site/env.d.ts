@@ -55,4 +55,6 @@ declare module 'virtual:emulated' {
   export const coverage: readonly LessonCoverage[];
   /** Percent of the recorded commands that get the same answer. */
   export const score: number;
+  /** The entries of a `Vocabulary`. */
+  export const vocabulary: readonly (readonly [string, import('../course/taught/vocabulary.ts').KnownCommand])[];
 }

@@ -1,4 +1,4 @@
-import { synopses } from '../../lab/rules/command-tables.ts';
+import { synopses } from '../../lab/rules/shell-builtins.ts';
 import { parseDocker } from '../../shell/docker.ts';
 import { invocationsIn, type Invocation } from '../../shell/invocations.ts';
 import { quoted } from '../../shell/shell-word.ts';
@@ -51,7 +51,7 @@ function ofFlag(spelled: string, command: string, vocabulary: Vocabulary): Skill
   const flags = vocabulary.get(command)?.flags ?? [];
   const flag = flags.find(({ name, short }) => spelled === `--${name}` || spelled === `-${short}`);
   if (!flag) return [];
-  const long = `--${/^[=~]./.test(flag.note) ? flag.note.slice(1) : flag.name}`;
+  const long = `--${flag.usual}`;
   const id = `${command.split(' ')[0]} ${long}`;
   const name = ['docker', command, long].filter(Boolean).join(' ');
   const words = [long, ...(flag.short ? [`-${flag.short}`] : [])];

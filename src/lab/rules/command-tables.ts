@@ -1,6 +1,5 @@
-/* Exports for programs that read command lines without running them: the tables of `docker`, and the shell's builtins. */
+/* Exports for programs that read command lines without running them: the tables of `docker`. */
 
-export { synopses } from '../../emulator/bash/builtins/synopses.ts';
 export { changed, declare, type Flag } from '../../emulator/docker/flags/declare.ts';
 export { groups, top } from '../../emulator/docker/groups.ts';
 export { rootFlags } from '../../emulator/docker/usage.ts';

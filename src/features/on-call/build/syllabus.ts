@@ -1,5 +1,5 @@
 import { taughtByLesson } from '../../../course/taught/teaching.ts';
-import { loadVocabulary } from '../../../course/taught/vocabulary.ts';
+import type { Vocabulary } from '../../../course/taught/vocabulary.ts';
 import type { LessonDocument } from '../../../lessons/model/document.ts';
 import { generatorVersion } from '../model/id.ts';
 import { fits } from '../model/plan.ts';
@@ -11,8 +11,7 @@ import { needsOf } from './cause-needs.ts';
  * What the causes of new incidents need, and which of that each lesson teaches.
  * @param documents the texts of the lessons, by ID
  */
-export async function syllabusOf(documents: ReadonlyMap<string, LessonDocument>): Promise<Syllabus> {
-  const vocabulary = await loadVocabulary();
+export function syllabusOf(documents: ReadonlyMap<string, LessonDocument>, vocabulary: Vocabulary): Syllabus {
   const { apps, causes } = catalogueOf(generatorVersion);
   const needs = causes.map((cause) =>
     apps

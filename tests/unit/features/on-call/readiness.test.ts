@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { course } from '../../../../src/course/built-in.ts';
+import { loadVocabulary } from '../../../../src/course/taught/vocabulary.ts';
 import { syllabusOf } from '../../../../src/features/on-call/build/syllabus.ts';
 import { difficulties } from '../../../../src/features/on-call/model/id.ts';
 import { nextIncident } from '../../../../src/features/on-call/model/next-seed.ts';
@@ -20,7 +21,7 @@ test('a cause takes one whole way in every application, from any of the finished
 
 describe('in our course', async () => {
   const ids = course.lessons.map(({ id }) => id);
-  const syllabus = await syllabusOf(new Map(ids.map((id) => [id, course.documents.get(id)!.en])));
+  const syllabus = syllabusOf(new Map(ids.map((id) => [id, course.documents.get(id)!.en])), await loadVocabulary());
 
   test.each([
     ['forgotten-drain', 'nodes', 'an option of its repair'],
