@@ -25,7 +25,7 @@ function hasAllBefore({ id }: Lesson, { parts, lessons, challenges }: Course): b
 export function untaughtIn(lesson: Lesson, folder: Folder, gaps: readonly Gap[], course: Course): Mistake[] {
   const found = new Mistakes();
   for (const gap of gaps.filter(({ id }) => id === lesson.id && hasAllBefore(lesson, course))) {
-    const path = gap.step === undefined ? ['after'] : ['steps', gap.step];
+    const path = gap.step === undefined ? ['after'] : ['steps', gap.step, ...(gap.fault ? ['faults', gap.fault] : [])];
     reopenLab(folder, found, startOf(lesson.start)).report(path, messageOf(gap));
   }
   return found.all;

@@ -23,7 +23,7 @@ export function neededFor(only: string, course: CourseFolder, outline: Outline):
     const { data } = lesson ?? course.challenge(own, outline);
     const { number } = data;
     const { project, removed = [] } = lesson?.data ?? {};
-    const hasTasks = project !== undefined || lesson?.data.steps.some((step) => step.own);
+    const hasTasks = project !== undefined || lesson?.data.steps.some((step) => step.own ?? step.faults);
     const taughtUpTo = 'after' in data ? data.after : hasTasks ? own : '';
     const teaching = outline.lessons.slice(0, outline.lessons.indexOf(taughtUpTo) + 1);
     const named = [own, ...teaching, project?.continues, ...removed.map(({ movedTo }) => movedTo?.lesson)];

@@ -12,6 +12,8 @@ export interface Gap {
   readonly id: string;
   /** Absent for a challenge. */
   readonly step?: string;
+  /** Each fault of a step is a task of its own. */
+  readonly fault?: string;
   /** Their names, for the way to solve it that lacks the fewest. */
   readonly skills: readonly string[];
   /** The course teaches them in time, but in lessons that the core route leaves out. */
@@ -19,7 +21,7 @@ export interface Gap {
 }
 
 /** Something that the learner solves without being shown how. */
-interface Task extends Pick<Gap, 'id' | 'step'> {
+interface Task extends Pick<Gap, 'id' | 'step' | 'fault'> {
   /** What each way needs, besides what the task itself gives. */
   readonly ways: readonly (readonly Skill[])[];
 }
@@ -43,12 +45,15 @@ function waysOf(
 function stopsIn(lesson: Lesson, { documents, challenges }: Course, vocabulary: Vocabulary): Stop[] {
   const document = documents.get(lesson.id)!.en;
   const ofStep = (step: Step, i: number): Task[] => {
-    if (!(step.own ?? lesson.project) || step.checks.length === 0) return [];
+    if (!(step.own ?? step.faults ?? lesson.project) || step.checks.length === 0) return [];
     const earlier = lesson.steps.slice(0, i).flatMap(({ setup = [], solution }) => [...setup, ...solution]);
-    const before = [...(lesson.setup ?? []), ...earlier, ...(step.setup ?? [])];
     const code = [...codeIn(bodyOf(document, i)), ...codeInSentence(step.goal.en)];
-    const ways = waysOf([step.solution, ...(step.alternatives ?? [])], before, code, vocabulary);
-    return [{ id: lesson.id, step: step.id, ways }];
+    return (step.faults ?? [step]).map(({ fault, setup = [], solution, alternatives = [] }) => ({
+      id: lesson.id,
+      step: step.id,
+      ...(fault !== undefined && { fault }),
+      ways: waysOf([solution, ...alternatives], [...(lesson.setup ?? []), ...earlier, ...setup], code, vocabulary),
+    }));
   };
   const ofChallenge = ({ id, ways, setup, symptom, goal }: Challenge): Task => {
     const code = [symptom.en, goal.en].flatMap(codeInSentence);
@@ -84,7 +89,7 @@ export function gapsIn(course: Course, vocabulary: Vocabulary): Gap[] {
   const all = course.lessons.map((lesson) => [lesson, stopsIn(lesson, course, vocabulary)] as const);
   const inCourse = gapsAlong(all);
   const onCore = gapsAlong(all.filter(([{ id }]) => course.core?.includes(id)))
-    .filter((gap) => !inCourse.some(({ id, step }) => id === gap.id && step === gap.step))
+    .filter((gap) => !inCourse.some(({ id, step, fault }) => id === gap.id && step === gap.step && fault === gap.fault))
     .map((gap) => ({ ...gap, isOnlyOnCore: true as const }));
   return [...inCourse, ...onCore];
 }

@@ -21,7 +21,7 @@ export const bodyOf = ({ introduction, steps }: LessonDocument, step: number): D
   ...steps[step]!.body,
 ];
 
-/** The IDs of the skills that a step's commands and listings use. */
+/** The IDs of the skills that a step's commands and listings use. Blanks count, since their answers are one press away. */
 export const taughtByStep = (document: LessonDocument, step: number, vocabulary: Vocabulary): string[] =>
   inView([...bodyOf(document, step), ...document.steps[step]!.afterwards])
     .flatMap((node) =>

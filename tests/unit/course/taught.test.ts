@@ -75,6 +75,7 @@ describe('what teaches', () => {
   const goal = '<Goal>Look.</Goal>';
   test.each([
     ['a listing', block('sh', create), []],
+    ['a blank', block('sh run blanks', 'docker service [[create|run]] nginx'), []],
     ['a callout', `<Note>\n\n${run(create)}\n\n</Note>`, []],
     ['the explanation', `Look.\n\n<Afterwards>\n\n${run(create)}\n\n</Afterwards>`, []],
     ['a mention', `Use \`${create}\`.`, ['docker service create']],
@@ -153,6 +154,21 @@ describe('stack keys', () => {
     const setup = [{ ...write, content: stack.replace(', start_period: 5s', '') }];
     expect(await untaught('Hello.', task([write], 'Go on.', { setup }))).toEqual(['healthcheck.start_period:']);
   });
+});
+
+test('every fault of a step needs a taught way', async () => {
+  const faults = {
+    gone: { setup: ['sleep 1'], solution: [create] },
+    zero: { setup: ['sleep 2'], solution: ['docker service scale web=1'] },
+  };
+  const body = Object.keys(faults).map((id) => `<Fault id="${id}">\n<Why>It broke.</Why>\n</Fault>`);
+  const files = task([], body.join('\n\n'), { faults, solution: undefined });
+  const course = await loadCourse(
+    writeCourse({ ...outline('scaling, task'), ...showing('scaling', run(create)), ...files }),
+  );
+  expect(gapsIn(course, vocabulary)).toEqual([
+    { id: 'task', step: 'step', fault: 'zero', skills: ['docker service scale'] },
+  ]);
 });
 
 test('a challenge can rely on the lessons up to the one that offers it, and on its own report', async () => {
