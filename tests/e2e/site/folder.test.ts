@@ -41,7 +41,7 @@ test(
     await page.goto(server.address);
     await expect(page).toHaveURL(`${server.address}en/`);
     await page.getByRole('link', { name: 'Start lesson 1' }).click();
-    await expect(page).toHaveURL(`${server.address}en/first-swarm/`);
+    await expect(page).toHaveURL(`${server.address}en/first-swarm/?route=core`);
 
     const manager = new HostTerminal(page, 'swarm-manager');
     await manager.enter();
