@@ -110,7 +110,7 @@ const fixedPlans: readonly Plan[] = [
         { lesson: 'quorum', who: 'pairs' },
         rest,
         { lesson: 'voting-app', who: 'teams' },
-        { talk: wrapUp, minutes: 10, asks: [discussions.token, discussions.atNight] },
+        { talk: wrapUp, minutes: 5, asks: [discussions.token, discussions.atNight] },
       ],
     ],
   },
