@@ -56,5 +56,8 @@ declare module 'virtual:emulated' {
   /** Percent of the recorded commands that get the same answer. */
   export const score: number;
   /** The entries of a `Vocabulary`. */
-  export const vocabulary: readonly (readonly [string, import('../course/taught/vocabulary.ts').KnownCommand])[];
+  export const vocabulary: readonly (readonly [
+    string,
+    { readonly name: string; readonly flags: readonly Readonly<Record<'name' | 'short' | 'usual', string>>[] },
+  ])[];
 }

@@ -6,7 +6,7 @@ interface KnownFlag extends Pick<Flag, 'name' | 'short'> {
   readonly usual: string;
 }
 
-export interface KnownCommand {
+interface KnownCommand {
   /** The one name for all of its aliases. */
   readonly name: string;
   readonly flags: readonly KnownFlag[];
