@@ -32,7 +32,8 @@ test('threads find the same mistakes as one core, in the same order', async () =
   expect(inThreads).toEqual([
     ['scaling', [3, 5]],
     ['unsolved', [22, 4]],
-    ['gone', []],
+    // No lesson teaches its `docker service scale`.
+    ['gone', [1]],
   ]);
   expect(answered).toHaveBeenCalledTimes(onProgress.mock.calls.length);
   expect(await prove({})).toEqual(inThreads);
