@@ -129,7 +129,7 @@ function structureOf(file: MdxFile, { start, stepIds }: TextOptions): Structure 
 }
 
 export function readLessonText(file: MdxFile, options: TextOptions): LessonText {
-  const { title, description, minutes, keywords, content, code } = structureOf(file, options);
+  const { title, description, minutes, keywords, content, ...readers } = structureOf(file, options);
   const tags = new Tags(file, content);
   const experiments = new Map<string, ExperimentText>();
   const readExperiment = (tag: Component): DocumentNode | undefined => {
@@ -139,7 +139,8 @@ export function readLessonText(file: MdxFile, options: TextOptions): LessonText 
     return text.node;
   };
   const hooks: ProseHooks = {
-    code: (block) => readWithBlanks(file, block, code),
+    ...readers,
+    code: (block) => readWithBlanks(file, block, readers.code),
     hosts: options.start?.hosts,
     tag: (tag) => (tag.name === 'Experiment' ? readExperiment(tag) : undefined),
   };
