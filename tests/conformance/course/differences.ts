@@ -61,7 +61,7 @@ const listings = /docker service (ls|ps)/;
 
 /** By lesson, guide or challenge. */
 export const differences: Readonly<Record<string, readonly Difference[]>> = {
-  'self-healing': [{ steps: ['crash-loop'], matching: /docker service ps/, reason: crashLoop }],
+  'self-healing': [{ steps: ['crash-loop', 'exits-zero'], matching: /docker service ps/, reason: crashLoop }],
   'node-failure': [
     { steps: ['stop-engine', 'wont-start', 'why-down'], matching: /docker service ls/, reason: justBack },
     {
