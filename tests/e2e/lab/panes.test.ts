@@ -161,7 +161,8 @@ test('an output that answers a prediction is hidden until its command has run', 
   await step.locator('.goal_quiz label').first().click();
   await expect(step.locator('.goal_quiz label').first()).toHaveClass(/_on\b/);
   await expect(output).toBeHidden();
-  await step.locator('astro-island:has(.goal_quiz) ~ * [data-run]').first().click();
+  await step.getByRole('combobox').selectOption('swarm-worker3');
+  await step.getByRole('button', { name: en.run, exact: true }).nth(1).click();
   await expect(output).toBeVisible();
 });
 

@@ -23,7 +23,7 @@ function watchRecordings(page: Page): string[] {
 }
 
 for (const [what, address] of [
-  ['a late step', '/en/service-modes/#switch-mode'],
+  ['a late step', '/en/service-modes/#new-node'],
   ['a diagnosis', '/en/front-door/#route'],
   ['a challenge', '/en/challenges/stuck-at-zero/'],
 ] as const)

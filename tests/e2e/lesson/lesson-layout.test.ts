@@ -54,15 +54,15 @@ for (const size of [
     await page.setViewportSize(size);
     await page.goto('/en/first-swarm/#requests');
     const step = page.locator('[data-step="requests"]');
-    await step.locator('.goal_quiz label').first().click();
+    await step.locator('.goal_quiz label').last().click();
     await step.getByRole('button', { name: en.run, exact: true }).first().click();
     await expect(step.locator('.goal_goal')).toHaveClass(/_met\b/);
     await page.emulateMedia({ reducedMotion: 'reduce' });
     if (size.width < 900) await page.getByRole('button', { name: en.forward.explanation }).click();
     await expect(step.getByText(en.verdict.wrong)).toBeInViewport({ ratio: 1 });
     await expect(step.locator('.goal_verdict .goal_because')).toBeInViewport({ ratio: 1 });
-    await expect(step.locator('.goal_quiz label').first()).toHaveClass(/_bad\b/);
-    await expect(step.locator('.goal_quiz label').last()).toContainText(en.answer);
+    await expect(step.locator('.goal_quiz label').last()).toHaveClass(/_bad\b/);
+    await expect(step.locator('.goal_quiz label').first()).toContainText(en.answer);
     // A prediction isn't graded as a question is.
     await expect(step.getByRole('region', { name: en.predict }).getByText(en.wrong)).toHaveCount(0);
     await expect(step.locator('.lesson-text_afterwards > :first-child')).toBeInViewport();
