@@ -4,6 +4,7 @@ import { hintLevels } from '../lessons/model/hints.ts';
 import {
   whyHintOf,
   withAnswer,
+  withExplain,
   withHint,
   withPrediction,
   withStep,
@@ -83,6 +84,10 @@ export class LessonProgress {
 
   predict(step: string, prediction: string, option: string): void {
     this.#update((progress) => withPrediction(progress, step, prediction, option));
+  }
+
+  explain(step: string, explain: string, option: string): void {
+    this.#update((progress) => withExplain(progress, step, explain, option));
   }
 
   recordAnswer(question: Question, answer: Answer): void {

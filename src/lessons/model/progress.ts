@@ -22,6 +22,8 @@ export interface Progress {
   readonly hints: Readonly<Record<string, number>>;
   /** Chosen options, by `step/prediction`. */
   readonly predictions: Readonly<Record<string, string>>;
+  /** The first option that was chosen for an `<Explain>`, by `step/explain`. */
+  readonly explains?: Readonly<Record<string, string>>;
   /** Answers to the questions of checks, by `step/number of the check`. Progress from before 1.0.0 may lack them. */
   readonly answers?: Readonly<Record<string, Answer>>;
   /** The fault that was drawn for a step, by its ID. */
@@ -59,6 +61,11 @@ export function withPrediction(progress: Progress, step: string, prediction: str
   return { ...progress, predictions: { ...progress.predictions, [`${step}/${prediction}`]: option } };
 }
 
+/** Records the answer to an `<Explain>`, unless it has one. After that, a learner tries the others to read their replies. */
+export function withExplain(progress: Progress, step: string, explain: string, option: string): Progress {
+  return { ...progress, explains: { [`${step}/${explain}`]: option, ...progress.explains } };
+}
+
 /** Records the answer to a check's question, or forgets it. */
 export function withAnswer(progress: Progress, step: string, check: number, answer: Answer | undefined): Progress {
   const { [`${step}/${check}`]: _before, ...answers } = progress.answers ?? {};
@@ -82,6 +89,7 @@ export function mergeProgress(own: Progress, other: Progress): Progress {
     ...both,
     ...(revision > 1 && { revision }),
     predictions: { ...other.predictions, ...own.predictions },
+    ...((own.explains ?? other.explains) && { explains: { ...other.explains, ...own.explains } }),
     answers: { ...other.answers, ...own.answers },
     ...((own.faults ?? other.faults) && { faults: { ...other.faults, ...own.faults } }),
   };
@@ -150,8 +158,14 @@ export function parseProgress(text: string | null | undefined, lesson: Lesson): 
       typeof value === 'string' && Object.hasOwn(of.get(id) ?? {}, value);
   const answers = keep(stored.answers, (id, value): value is Answer => isOption(questions)(id, object(value).option));
   const faults = keep(stored.faults, (id, value): value is string => ids.has(id) && typeof value === 'string');
+  // An <Explain> is part of the text, so the lesson doesn't know its options.
+  const explains = keep(
+    stored.explains,
+    (id, value): value is string => ids.has(id.split('/')[0]!) && typeof value === 'string',
+  );
   return {
     ...empty,
+    ...(Object.keys(explains).length > 0 && { explains }),
     ...(Object.keys(faults).length > 0 && { faults }),
     ...(at !== undefined && { at }),
     ...(stored.isEndUnread === true && { isEndUnread: true }),

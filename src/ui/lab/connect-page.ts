@@ -4,6 +4,7 @@ import type { LabPage } from './lab-page.ts';
 import { tickAnswers } from '../lesson/recall/ticks.ts';
 import { startCommandButtons } from '../lesson/text/command-buttons.ts';
 import { startBlanks } from '../lesson/text/fill-blanks.ts';
+import { keepExplainAnswers } from '../lesson/text/explain-answers.ts';
 import { unfoldOutcomes } from '../lesson/text/outcomes.ts';
 import { keepFocus } from './accessibility/keep-focus.ts';
 import { startShortcuts } from './accessibility/shortcuts.ts';
@@ -45,6 +46,7 @@ export function connectPage(page: LabPage, until: AddEventListenerOptions = {}):
     return endExperiment;
   });
   until.signal?.addEventListener('abort', stop);
-  for (const end of [unfoldOutcomes(page), tickAnswers(page)]) until.signal?.addEventListener('abort', end);
+  for (const end of [unfoldOutcomes(page), tickAnswers(page), keepExplainAnswers(page)])
+    until.signal?.addEventListener('abort', end);
   keepFocus(document.querySelector(`.${css.lab}`)!);
 }

@@ -35,6 +35,17 @@ test('each answer gets its own reply, and brings up the explanation', async ({ p
   expect(await violations(page)).toEqual([]);
 });
 
+test('the first answer is still there after a reload', async ({ page }) => {
+  const explain = await rollBackTwice(page);
+  await explain.getByText('The paused update was still waiting').click();
+  await explain.locator('[data-right] label').click();
+  await page.reload();
+  await expect(explain.locator('.explain_reply:visible')).toContainText(
+    'The first rollback ended that update.',
+    labTime,
+  );
+});
+
 test('an embed explains on request, without an answer', async ({ page, host, baseURL }) => {
   await host(element(baseURL, '', 'lesson="failed-updates" step="rollback-twice" text="full"'));
   const [lab] = await EmbeddedLab.all(page);

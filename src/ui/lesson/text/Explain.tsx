@@ -15,7 +15,7 @@ interface Props {
   children?: ComponentChildren;
 }
 
-/** Asks why, and then explains. It needs no script: `explain.module.css` follows the state of its controls. */
+/** Asks why, and then explains. It needs no script: `explain.module.css` follows the state of its controls, and `explain-answers.ts` saves it. */
 export function Explain({ node: { id, question, options, answer }, step, t, children }: Props): JSX.Element {
   const right = options.find((option) => option.id === answer)!;
   return (
