@@ -86,6 +86,7 @@ const splitKeywords = (list: string): string[] => list.split(',').flatMap((word)
 const frontMatter = z.strictObject({
   title: z.string().min(1),
   description: z.string().default(''),
+  can: z.string().min(1).optional(),
   minutes: z.int().min(1).optional(),
   keywords: z
     .union([z.array(z.coerce.string()), z.string().transform(splitKeywords)], 'must be words separated by commas.')
@@ -100,6 +101,7 @@ const markdownFrontMatter = z
       .optional()
       .catch(undefined),
     description: frontMatter.shape.description.catch(''),
+    can: frontMatter.shape.can.catch(undefined),
     minutes: frontMatter.shape.minutes.catch(undefined),
     keywords: frontMatter.shape.keywords.catch([]),
   })
@@ -129,7 +131,7 @@ function structureOf(file: MdxFile, { start, stepIds }: TextOptions): Structure 
 }
 
 export function readLessonText(file: MdxFile, options: TextOptions): LessonText {
-  const { title, description, minutes, keywords, content, code } = structureOf(file, options);
+  const { title, description, can, minutes, keywords, content, code } = structureOf(file, options);
   const tags = new Tags(file, content);
   const experiments = new Map<string, ExperimentText>();
   const readExperiment = (tag: Component): DocumentNode | undefined => {
@@ -164,7 +166,16 @@ export function readLessonText(file: MdxFile, options: TextOptions): LessonText 
   const stepDocuments = [...steps.values()].map((step) => step.document);
   if (options.start) requireHosts(file, hostNames(options.start));
   const language = languageOf(file.source.name);
-  const document = { language, description, keywords, introduction, steps: stepDocuments, recap, usages };
+  const document = {
+    language,
+    description,
+    ...(can && { can }),
+    keywords,
+    introduction,
+    steps: stepDocuments,
+    recap,
+    usages,
+  };
   return { file, title, minutes, steps, experiments, teacherNotes, review, document };
 }
 

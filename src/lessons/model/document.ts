@@ -154,6 +154,8 @@ export interface LessonDocument {
   /** That of its file. A page shows another language's text where a lesson lacks its own. */
   readonly language?: string;
   readonly description: string;
+  /** What a learner can do after it, in one line. Code is between backticks. */
+  readonly can?: string;
   /** Other words by which the search finds the lesson. */
   readonly keywords: readonly string[];
   readonly introduction: readonly DocumentNode[];
