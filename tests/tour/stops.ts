@@ -143,7 +143,7 @@ export const stops: Readonly<Record<string, Stop>> = {
         localStorage.setItem(`swarmbox:review:${lesson}`, JSON.stringify({ days }));
     });
     await visit.open('review/');
-    await expect(visit.page.locator('.review_review-summary')).toContainText('3');
+    await expect(visit.page.locator('.practice_tasks > li')).toHaveCount(3);
     await visit.shoot('review');
     await visit.page.getByRole('link', { name: reviewWords[visit.language].start }).first().click();
     await run(visit.page, 'docker service ls');

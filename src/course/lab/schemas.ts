@@ -69,13 +69,15 @@ const step = z.strictObject({
   review: z
     .boolean()
     .optional()
-    .describe("Whether it can be the lesson's [review task](#review-tasks). By default, an `own` step can."),
+    .describe("Whether it can be the lesson's [practice task](#practice-tasks). By default, an `own` step can."),
   variants: z
     .array(z.record(z.string().min(1), z.union([z.string().min(1), z.number()], 'must be a word or a number.')))
     .min(1)
     .max(5)
     .optional()
-    .describe('Other names and numbers for its [review task](#review-tasks), such as `{ shop: forum, 8000: 9000 }`.'),
+    .describe(
+      'Other names and numbers for its [practice task](#practice-tasks), such as `{ shop: forum, 8000: 9000 }`.',
+    ),
   faults: z
     .record(identifier, fault)
     .refine((all) => Object.keys(all).length >= 2 && Object.keys(all).length <= 6, 'must have 2 to 6 faults.')

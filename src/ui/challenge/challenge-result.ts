@@ -1,4 +1,5 @@
 import * as z from 'zod/mini';
+import type { Day } from '../../client/storage/review-history.ts';
 import { read } from '../../validation/read.ts';
 import { number, type Schema } from '../../validation/schemas.ts';
 import { fill } from '../words/index.ts';
@@ -10,6 +11,8 @@ export interface ChallengeResult {
   /** Virtual microseconds from the broken start to the solution. */
   readonly took: number;
   readonly commands: readonly { readonly host: string; readonly command: string }[];
+  /** When it was solved last. Results from before 2.1.0 lack it. */
+  readonly day?: Day;
 }
 
 /** The key of a challenge's result in localStorage. */
@@ -18,6 +21,7 @@ export const resultKey = (challenge: string): string => `swarmbox:challenge:${ch
 const result: Schema<ChallengeResult> = z.object({
   took: number(0, Infinity),
   commands: z.array(z.object({ host: z.string(), command: z.string() })),
+  day: z.exactOptional(z.string()),
 });
 
 /** A stored value as a result; undefined if it is invalid. */

@@ -2,6 +2,7 @@ import { effect, signal, untracked } from '@preact/signals';
 import type { LabController } from '../../client/controller.ts';
 import type { LessonRunner } from '../../client/lesson-runner.ts';
 import { markedStep } from '../../client/script.ts';
+import { dayOf } from '../../client/storage/review-history.ts';
 import type { View } from '../../lab/index.ts';
 import type { Challenge } from '../../lessons/model/challenge.ts';
 import { asResult, resultKey, type ChallengeResult } from './challenge-result.ts';
@@ -59,7 +60,7 @@ export class ChallengeAttempt {
     const now = run?.now ?? 0;
     const began = run?.lines.findLast(({ input }) => markedStep(input, 'step') !== undefined)?.at ?? now;
     const commands = transcript.commands.value.map(({ host, command }) => ({ host, command }));
-    this.result.value = { took: now - began, commands };
+    this.result.value = { took: now - began, commands, day: dayOf(new Date()) };
     // If storage doesn't work, the lesson reports that, and the result lasts as long as the page.
     this.#store.writeJson(this.#key, this.result.value);
   }

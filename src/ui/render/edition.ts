@@ -146,6 +146,8 @@ export class Edition {
   titleOf(lesson: Lesson): string {
     const title = lesson.title[this.locale];
     if (lesson.kind === 'guide') return title;
+    // Part of a review task is to recognize what it's about.
+    if (lesson.kind === 'review') return this.labelOf(lesson);
     if (lesson.kind ?? lesson.project) return `${this.labelOf(lesson)} · ${title}`;
     return fill(commonWords[this.locale].lessonTitle, { n: this.numberOf(lesson), title });
   }

@@ -22,15 +22,15 @@ test('a finished lesson comes back for review with other names, which leaves the
   await solve('agent', 'api', 5);
   await manager.run('echo in the lesson');
   await page.goto('/en/');
-  await expect(due).toHaveText('Nothing is due today. Your next review is in 2 days.');
+  await expect(due).toHaveText('Nothing is due today. Your next task is due in 2 days.');
   const before = await progress();
   expect(before).toContain('solved');
 
   await setDay(page, '2027-01-15');
   await page.reload();
-  await expect(due).toHaveText('You have 1 task to review today.');
+  await expect(due).toHaveText('You have 1 task to practice today.');
   await due.click();
-  await page.getByRole('link', { name: review.start }).press('Enter');
+  await page.getByRole('link', { name: review.start }).first().press('Enter');
   await manager.expectPrompt();
   // As in a lesson, nothing comes after the goal.
   await expect(page.locator('.lesson-text_step > :last-child .goal_goal')).toBeVisible();
@@ -40,11 +40,14 @@ test('a finished lesson comes back for review with other names, which leaves the
   await readToEnd(page);
   await expect(forwardButton(page)).toHaveAccessibleName(review.back);
   await forwardButton(page).click();
-  await expect(page.locator('.review_review-summary')).toContainText("You're done for today.");
+  await expect(page.locator('.practice_tasks > li').first()).toContainText(review.done);
 
   await page.goto('/en/review/service-modes/');
   await expect(page.locator('.lesson-text_step')).toContainText('it takes six copies');
   await expect(page.locator('.dock_dock')).toContainText('Create probe and search');
+
+  await page.goto('/en/');
+  await expect(due).toHaveText("You're done for today. Your next task is due tomorrow.");
 
   expect(await progress()).toBe(before);
   await page.goto('/en/service-modes/');

@@ -11,11 +11,6 @@ import {
 
 /** The most days between two reviews of a task. */
 const longestInterval = 64;
-/** The number of tasks that are suggested each day. */
-export const tasksPerDay = 3;
-
-export const dayOf = (date: Date): Day =>
-  new Date(Date.UTC(date.getFullYear(), date.getMonth(), date.getDate())).toISOString().slice(0, 10);
 
 /** Adds an attempt. Once a task is solved, looking at its hints on the same day changes nothing. */
 export const withAttempt = (history: History, day: Day, attempt: Attempt): History =>
@@ -54,19 +49,4 @@ export function scheduleOf({ learned, days }: History, today: Day): Schedule {
     hints: attempts.at(-1)?.[1].hints,
     isReviewedToday: attempts.some(([day, { solved }]) => solved && day !== learned && dayNumber(day) >= now),
   };
-}
-
-export interface Agenda<Task> {
-  /** What is left of today's suggestions. */
-  readonly today: readonly Task[];
-  /** All other tasks, the most urgent first. Some may be due. */
-  readonly later: readonly Task[];
-}
-
-/** Picks today's tasks: the most overdue first, then those that needed the most hints, then in the given order. */
-export function agendaOf<Task extends Schedule>(tasks: readonly Task[]): Agenda<Task> {
-  const sorted = tasks.toSorted((a, b) => a.dueIn - b.dueIn || (b.hints ?? 0) - (a.hints ?? 0));
-  const left = tasksPerDay - tasks.filter(({ isReviewedToday }) => isReviewedToday).length;
-  const today = sorted.filter(({ dueIn }, i) => dueIn <= 0 && i < left);
-  return { today, later: sorted.slice(today.length) };
 }

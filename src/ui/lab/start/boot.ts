@@ -19,8 +19,8 @@ import { connectSitePage, createSitePage } from './site-page.ts';
 import { showScreen } from '../terminal/screen/screens.ts';
 import * as terminalCss from '../terminal/terminal.module.css';
 
-/** A lesson, with its own store if it must not be saved in the browser. */
-type PageLesson = LoadedLesson & { readonly store?: LabStore };
+/** A lesson. A review task has its own store, because it must not be saved in the browser, and brings its fault. */
+type PageLesson = LoadedLesson & { readonly store?: LabStore; readonly faultNumber?: number | undefined };
 
 /** The entry of a lesson, a challenge, a review task and the home page: opens the lab and shows its first terminal. */
 export async function boot(): Promise<void> {
@@ -39,6 +39,7 @@ export async function boot(): Promise<void> {
     setup,
   });
   if (!lesson) rememberHomeLab(page);
+  if (lesson?.faultNumber) page.lesson!.faultNumber = lesson.faultNumber;
   const isRecorded = seed === undefined && files.length === 0 && startRecordings(page);
   void page.open({ isFirstVisit: page.lesson?.progress.isFirstVisit ?? false });
   connectSitePage(page);

@@ -8,7 +8,7 @@ export const search = {
   project: 'Project {n}',
   projectShort: 'P{n}',
   lessonNumber: '{n}',
-  review: 'Review',
+  review: 'Practice',
   instead: 'Other ways to find it',
   nothing: 'No results. Try fewer words, a command or an error message.',
 };

@@ -14,7 +14,7 @@ export const siteLinks = {
     fromCompose: { name: 'Move a Compose app', about: 'The lessons you need for the move, and then your own app.' },
     challenges: { name: 'Challenges', about: 'Repair a broken swarm, given only the symptom.' },
     onCall: { name: 'On call', about: 'Get paged for a new outage every day, find the cause, and fix it.' },
-    review: { name: 'Review', about: 'Short tasks from lessons you’ve finished.' },
+    review: { name: 'Today’s practice', about: 'About ten minutes of mixed tasks, from what you’ve learned.' },
     commands: { name: 'Cheat sheet', about: 'Every command in the course, on one page.' },
     playground: {
       name: 'Playground',

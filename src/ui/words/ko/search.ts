@@ -9,7 +9,7 @@ export const search: typeof en.search = {
   project: '프로젝트 {n}',
   projectShort: 'P{n}',
   lessonNumber: '{n}과',
-  review: '복습',
+  review: '연습',
   instead: '다른 방법으로 찾기',
   nothing: '검색 결과가 없어요. 검색어를 줄이거나, 명령이나 오류 메시지로 검색해 보세요.',
 };

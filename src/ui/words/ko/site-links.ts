@@ -15,7 +15,7 @@ export const siteLinks: typeof en.siteLinks = {
     fromCompose: { name: 'Compose 앱 옮기기', about: '필요한 수업만 골라 듣고 내 앱을 옮겨요.' },
     challenges: { name: '챌린지', about: '증상만 보고 고장 난 스웜을 고쳐요.' },
     onCall: { name: '온콜', about: '매일 새로운 장애를 맡아 원인을 찾고 복구해 보세요.' },
-    review: { name: '복습', about: '마친 수업의 내용을 짧은 과제로 다시 풀어요.' },
+    review: { name: '오늘의 연습', about: '배운 내용에서 골고루 고른 문제를 10분쯤 풀어요.' },
     commands: { name: '명령 모음', about: '수업에 나온 명령을 한 페이지에 모았어요.' },
     playground: {
       name: '플레이그라운드',

@@ -1,13 +1,8 @@
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import {
-  agendaOf,
-  dayOf,
-  scheduleOf,
-  withAttempt,
-  type Schedule,
-} from '../../../../src/features/review/model/schedule.ts';
+import { scheduleOf, withAttempt } from '../../../../src/features/review/model/schedule.ts';
 import { hintLevels } from '../../../../src/lessons/model/hints.ts';
 import {
+  dayOf,
   mergeHistories,
   parseHistory,
   type Attempt,
@@ -116,29 +111,4 @@ test('histories merge in any order, and merging again changes nothing', () => {
     both,
     both,
   ]);
-});
-
-describe('the agenda', () => {
-  const task = (id: string, dueIn: number, hints = 0, isReviewedToday = false): Schedule & { id: string } => ({
-    id,
-    dueIn,
-    hints,
-    isReviewedToday,
-  });
-  const idsOf = (...tasks: ReturnType<typeof task>[]): string[] => {
-    const { today, later } = agendaOf(tasks);
-    return [today, later].map((each) => each.map(({ id }) => id).join(''));
-  };
-
-  test('has three tasks: the most overdue, then those that needed hints', () => {
-    expect(idsOf(task('a', 2), task('b', 0), task('c', 0), task('d', 0, 2), task('e', -5))).toEqual(['edb', 'ca']);
-  });
-
-  test('is not refilled when a task is solved', () => {
-    expect(idsOf(task('a', 2, 0, true), task('b', 1, 1, true), task('c', 0), task('d', 0))).toEqual(['c', 'dba']);
-  });
-
-  test('is empty when nothing is due', () => {
-    expect(idsOf(task('a', 4), task('b', 1))).toEqual(['', 'ba']);
-  });
 });
