@@ -2,9 +2,9 @@ import type { JSX } from 'preact';
 import { formatIncidentId } from '../../features/on-call/model/id.ts';
 import {
   browserHistory,
-  finishedLessons,
+  learnersCauses,
   pickIncident,
-  type LessonSteps,
+  type CourseLessons,
 } from '../../features/on-call/ui/state/next-incident.ts';
 import { calendarDay } from '../../features/on-call/ui/state/on-call-history.ts';
 import Practice, { type PracticeProps } from '../../features/review/ui/Practice.tsx';
@@ -14,10 +14,10 @@ import type { Incident } from '../../features/review/ui/Today.tsx';
 export default function PracticeWithIncident({
   lessons,
   ...props
-}: PracticeProps & { lessons: LessonSteps }): JSX.Element {
+}: PracticeProps & { lessons: CourseLessons }): JSX.Element {
   const findIncident = async (): Promise<Incident | undefined> => {
-    const ready = finishedLessons(lessons);
-    const fresh = ready.size > 0 ? await pickIncident('easy', ready) : undefined;
+    const ready = learnersCauses(lessons);
+    const fresh = ready && (await pickIncident('easy', ready));
     if (!fresh) return undefined;
     const { results = [], unfinished = [] } = browserHistory().read() ?? {};
     const isToday = ({ at }: { at: number }): boolean => calendarDay(new Date(at)) === calendarDay(new Date());
