@@ -27,10 +27,12 @@ interface Moment {
 /** Today's tasks, and what the learner can do. Both depend on the date and on storage, so they can't be prerendered. */
 export default function Practice({ findIncident, listed, ...shared }: PracticeProps): JSX.Element | null {
   const [moment, setMoment] = useState<Moment>();
-  // The list waits for the incident, so that no row moves under the learner's finger. Without one, the rest still works.
-  const refresh = async (): Promise<void> =>
-    setMoment({ incident: await findIncident?.().catch(() => undefined), today: dayOf(new Date()) });
-  useEffect(() => watchWork(() => void refresh()), []);
+  useEffect(() => {
+    // The list waits for the incident, so that no row moves under the learner's finger. Without one, the rest still works.
+    const refresh = async (): Promise<void> =>
+      setMoment({ incident: await findIncident?.().catch(() => undefined), today: dayOf(new Date()) });
+    return watchWork(() => void refresh());
+  }, [findIncident]);
   if (!moment) return null;
   const { today, incident } = moment;
   return (

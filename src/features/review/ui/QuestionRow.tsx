@@ -31,7 +31,8 @@ export function QuestionRow({ question: asked, lesson, today, onAnswer, ...row }
   const [picked, setPicked] = useState<string>();
   const isAnswered = stage === 'stored' || stage === 'notStored';
   // Each stage removes the button that had the focus.
-  const [form, verdict] = [useRef<HTMLFormElement>(null), useRef<HTMLDivElement>(null)];
+  const form = useRef<HTMLFormElement>(null);
+  const verdict = useRef<HTMLDivElement>(null);
   useEffect(() => (verdict.current ?? form.current)?.focus(), [stage]);
   const check = (event: Event): void => {
     event.preventDefault();
