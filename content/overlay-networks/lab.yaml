@@ -117,7 +117,6 @@ steps:
     setup:
       - docker ps -aq -f name=probe | xargs -r docker rm -f
       - docker service ls -q | xargs -r docker service rm; sleep 3
-      - docker network prune -f
       - docker network create -d overlay front
       - docker network create -d overlay back
       - docker service create --name web --network front demo/web:1.0

@@ -93,7 +93,7 @@ export const differences: Readonly<Record<string, readonly Difference[]>> = {
       },
     },
   ],
-  'failed-updates': [{ steps: ['paused'], matching: listings, reason: crashLoop }],
+  'failed-updates': [{ steps: ['paused', 'rollback-twice'], matching: listings, reason: crashLoop }],
   'health-checks': [
     {
       steps: ['falls-ill'],
