@@ -72,6 +72,9 @@ steps:
       rested:
         run: sleep 25; docker service ps loop
         columns: [NAME, CURRENT STATE, ERROR]
+      policy:
+        run: docker service inspect loop | grep -A 3 RestartPolicy
+        mark: MaxAttempts
 
   exits-zero:
     diagram: replicas

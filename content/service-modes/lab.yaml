@@ -128,11 +128,11 @@ steps:
       - id: settings
         all:
           - { service: agent, repository: nginx, env: WARN_AT=90 }
-          - { service: api, repository: nginx, publish: 8080:80 }
+          - { service: api, repository: nginx, publish: 8080:80, protocol: tcp }
           - { service: mailer, repository: nginx, env: SEND_AT=7 }
         quiet: true
     faults:
-      counted-agent:
+      right-today:
         setup:
           - docker service create -d --name agent -e WARN_AT=90 --replicas 4 nginx
           - docker service create -d --name api -p 8080:80 --replicas 5 nginx
@@ -144,7 +144,7 @@ steps:
               }
         solution:
           - docker service rm agent && docker service create --name agent -e WARN_AT=90 --mode global nginx
-      global-api:
+      wrong-count:
         setup:
           - docker service create -d --name agent -e WARN_AT=90 --mode global nginx
           - docker service create -d --name api -p 8080:80 --mode global nginx

@@ -198,7 +198,7 @@ switch-mode:
       stderr: name conflicts with an existing object
       exit: 1
 
-three-owners/counted-agent:
+three-owners/right-today:
   alternatives:
     - - docker service rm agent
       - docker service create -d --mode=global --env WARN_AT=90 --name agent nginx:latest
@@ -220,7 +220,7 @@ three-owners/counted-agent:
       run: docker service inspect --pretty agent | grep Env
       stdout: WARN_AT=90
 
-three-owners/global-api:
+three-owners/wrong-count:
   alternatives:
     - - docker service rm api
       - docker service create -d --name api -p 8080:80 nginx

@@ -2,6 +2,7 @@ import { afterEach, describe, expect, test, vi } from 'vitest';
 import { progressKey } from '../../../../src/client/storage/progress-store.ts';
 import { browserReviews, ReviewStore } from '../../../../src/features/review/model/review-store.ts';
 import { exportWork, importWork } from '../../../../src/client/storage/work-file.ts';
+import { withFault } from '../../../../src/lessons/model/faults.ts';
 import { reviewTasks } from '../../../../src/lessons/model/review-task.ts';
 import { agendaOn } from '../../../../src/features/review/model/agenda.ts';
 import type { Listed } from '../../../../src/features/review/model/listed.ts';
@@ -154,13 +155,16 @@ test('a review task is the last own step that takes commands, unless its author 
 });
 
 test('a variant of a review task has other names and numbers in its goal, checks and solution', async () => {
-  const [task] = reviewTasks(await readLesson('self-healing'));
-  expect(task!.steps).toMatchObject([
+  const [task] = reviewTasks(await readLesson('service-modes'));
+  const step = withFault(task!.steps[0]!, 'wrong-count');
+  expect([step]).toMatchObject([
     {
-      goal: { en: 'Make `cart` wait 45 seconds before each restart.' },
-      setup: expect.arrayContaining(['docker service create -d --name cart demo/web:2.0-crash']) as unknown,
-      checks: [{ name: expect.stringMatching(/cart.*45/) }, { name: expect.stringContaining('cart') }],
-      solution: ['docker service update -d --restart-delay 45s cart'],
+      goal: { en: expect.stringContaining('`monitor`, `orders` and `mailer`') as unknown },
+      setup: expect.arrayContaining([
+        'docker service create -d --name orders -p 8080:80 --mode global nginx',
+      ]) as unknown,
+      solution: ['docker service rm orders && docker service create --name orders -p 8080:80 --replicas 7 nginx'],
     },
   ]);
+  expect(JSON.stringify(step.checks[0])).toMatch(/orders[^"]*7/);
 });
