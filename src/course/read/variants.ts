@@ -25,6 +25,9 @@ export function readVariants(
     for (const [word, other] of Object.entries(words))
       if (written({ ...words, [word]: `${other}0` }) === written(words))
         yaml.report([...path, word], `The step "${id}" has no word "${word}" to replace.`);
-    return { words, step: { ...replaceInData(step, words), id: `${id}-${i + 1}` } };
+    const varied = replaceInData(step, words);
+    // Progress and histories name a fault by its ID.
+    const faults = varied.faults?.map((each, n) => ({ ...each, fault: step.faults![n]!.fault }));
+    return { words, step: { ...varied, ...(faults && { faults, fault: step.fault! }), id: `${id}-${i + 1}` } };
   });
 }

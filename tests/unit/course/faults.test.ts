@@ -98,3 +98,10 @@ test('a JSON exercise has faults too', async () => {
   expect(await mistakesWith([free])).toEqual([]);
   expect(await mistakesWith([free, scale])).toEqual([expect.stringMatching(/^steps\[0]\.faults\.none: .*"nowhere"/)]);
 });
+
+test("a variant's words leave the IDs of faults alone", async () => {
+  const lab = JSON.stringify({ steps: { find: { ...step, variants: [{ shop: 'forum', none: 'zero' }] } } });
+  const { step: loaded } = await readSample(files({}, { 'scaling/lab.yaml': lab }));
+  const varied = loaded.variants![0]!.step;
+  expect([varied.fault, ...varied.faults!.map(({ fault }) => fault)]).toEqual(['none', 'none', 'nowhere']);
+});
