@@ -49,14 +49,14 @@ test('the suggestions stay on a command that has failed, unless it is meant to',
 test('the terminal suggests the commands of the text, and those that are asked for only once opened', async ({
   page,
 }) => {
-  await page.goto('/en/self-healing/');
+  await page.goto('/en/rebalancing/#scale-trick');
   await tab(page, 'lab').tap();
   const suggestions = page.getByRole('group', { name: en.suggestions }).getByRole('button');
   await expect(suggestions.first()).toBeVisible();
-  const known = suggestions.filter({ hasText: 'docker service ps web' });
+  const known = suggestions.filter({ hasText: 'docker service scale web=1' });
   await expect(known).toHaveCount(0);
   await tab(page, 'text').tap();
-  await page.locator('[data-step="kill-one"]').getByText(recallWords.en.show).first().tap();
+  await page.locator('[data-step="scale-trick"]').getByText(recallWords.en.show).first().tap();
   await tab(page, 'lab').tap();
   await expect(known).toHaveCount(1);
   await page.goto('/en/first-swarm/#join-one');
