@@ -115,8 +115,9 @@ test("every port that a lesson's solution publishes is forwarded from each node"
   );
   expect(published).toContain(8080);
   const nodes = Object.values(hosts).filter(({ hostname }) => hostname.startsWith('swarm-'));
-  // No browser can talk to PostgreSQL.
-  for (const node of nodes) expect(published.filter((port) => port !== 5432 && !forwarded(node).has(port))).toEqual([]);
+  // No browser can talk to PostgreSQL or Redis.
+  for (const node of nodes)
+    expect(published.filter((port) => ![5432, 6379].includes(port) && !forwarded(node).has(port))).toEqual([]);
 });
 
 test.each(['en', 'ko'])('the page in %s lists the addresses and ports of compose.yaml', (language) => {

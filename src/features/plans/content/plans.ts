@@ -107,7 +107,7 @@ const fixedPlans: readonly Plan[] = [
       [
         welcome(5),
         { lesson: 'secrets', who: 'everybody' },
-        { lesson: 'volumes', who: 'everybody' },
+        { lesson: 'volumes', who: 'everybody', late: ['bind', 'on-your-own'] },
         { lesson: 'ingress', who: 'everybody' },
         rest,
         { lesson: 'overlay-networks', who: 'everybody' },

@@ -35,7 +35,7 @@ test('a check that only undo can meet comes before one that is merely still open
   const next = (verdicts: Judgement[]) => nextToMeet(checkRows({ checks }, words, verdicts, 'en'))?.words;
   const failing = words.map((en) => ({ met: false, message: { en, ko: '' } }));
   expect(next(failing)).toMatch(/^never/);
-  expect(next([...failing.slice(0, -1), { met: true }])).toBe(words[0]);
+  expect(next(failing.map((each, i) => (words[i]!.startsWith('never') ? { met: true } : each)))).toBe(words[0]);
 });
 
 test('a quiet check is only listed while it fails, and nothing else is left to do', () => {
