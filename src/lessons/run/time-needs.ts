@@ -2,7 +2,7 @@ import { withParts, type Judgement, type Predicate } from '../checks/predicate.t
 
 const measuresTime = (check: Predicate): boolean => withParts(check).some((part) => part.measuresTime);
 
-/** Such a check is tried again at intervals, once the step's other checks hold. */
+/** Such a check is tried again at intervals, once the step's other listed checks hold. */
 const isRetried = (check: Predicate): boolean =>
   withParts(check).some(({ probe }) => probe?.type === 'command' || probe?.type === 'port');
 
@@ -16,6 +16,6 @@ export function timeNeedsOf(checks: readonly Predicate[]): (verdicts: readonly J
       result ? !result.drill : !met && !waitsForOthers && timed[i],
     );
     const unmet = [...verdicts.keys()].filter((i) => !verdicts[i]!.met && !isManual[i]);
-    return waits || (unmet.length > 0 && unmet.every((i) => retried[i]));
+    return waits || (unmet.some((i) => retried[i]) && unmet.every((i) => retried[i]! || checks[i]!.isQuiet));
   };
 }

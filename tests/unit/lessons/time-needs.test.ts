@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { lasting, seen, worded } from '../../../src/lessons/checks/definitions/combinations.ts';
+import { lasting, quiet, seen, worded } from '../../../src/lessons/checks/definitions/combinations.ts';
 import { met, stateless, type Judgement, type Predicate } from '../../../src/lessons/checks/predicate.ts';
 import { timeNeedsOf } from '../../../src/lessons/run/time-needs.ts';
 
@@ -28,4 +28,9 @@ test.each<[string, Predicate, Judgement, boolean]>([
 
 test("a command isn't tried, and needs no time, while another check is unmet", () => {
   expect(timeNeedsOf([command, plain])([says('no'), says('no')])).toBe(false);
+});
+
+test('a command is tried while a quiet check is unmet', () => {
+  expect(timeNeedsOf([command, quiet(plain)])([says('no'), says('no')])).toBe(true);
+  expect(timeNeedsOf([command, quiet(plain)])([met, says('no')])).toBe(false);
 });

@@ -66,7 +66,7 @@ class Batch {
 
 /**
  * Files are read after each input and once a second. Commands cost a replay of the lab, so they run only while the step's other
- * checks hold: a second after each input, and then at growing intervals until they pass. Drills run when the learner
+ * listed checks hold: a second after each input, and then at growing intervals until they pass. Drills run when the learner
  * asks for them. Each is a request of its own, so that its result shows as it comes, and those stay until the next time.
  */
 class StepPolling implements Polling {
@@ -80,7 +80,8 @@ class StepPolling implements Polling {
   /** For each check, whether it runs a command. */
   readonly #runsCommand: readonly boolean[];
   #view: View;
-  #othersHold = false;
+  /** Which of the other checks hold. A command can't wait for quiet ones, which are only shown once it passes. */
+  #holding: 'some' | 'listed' | 'all' = 'some';
   #commandsPass = false;
   /** The time of the last input, or since when the other checks hold, whichever is later. */
   #quietSince: number;
@@ -126,15 +127,16 @@ class StepPolling implements Polling {
   update(view: View, verdicts: readonly Judgement[]): void {
     const before = this.#view;
     this.#view = view;
-    const othersHeld = this.#othersHold;
-    this.#othersHold = this.#checks.every(
+    const held = this.#holding;
+    const unmet = this.#checks.filter(
       ({ question, probe }, i) =>
-        question !== undefined || probe?.type === 'drill' || this.#runsCommand[i] || verdicts[i]?.met,
+        question === undefined && probe?.type !== 'drill' && !this.#runsCommand[i] && !verdicts[i]?.met,
     );
+    this.#holding = unmet.length === 0 ? 'all' : unmet.every(({ isQuiet }) => isQuiet) ? 'listed' : 'some';
     this.#commandsPass = verdicts.every(({ met }, i) => met || !this.#runsCommand[i]);
-    if (this.#othersHold !== othersHeld) {
+    if (this.#holding !== held) {
       this.#commands.invalidate();
-      this.#commands.results = undefined;
+      if (this.#holding === 'some') this.#commands.results = undefined;
       this.#quietSince = view.clock.now;
     }
     // A command that the learner started long ago may have done its work only now.
@@ -173,7 +175,7 @@ class StepPolling implements Polling {
 
   #areCommandsDue(now: number): boolean {
     const { isTrial, startedAt, isFresh } = this.#commands;
-    if (!this.#othersHold || now < this.#notBefore) return false;
+    if (this.#holding === 'some' || now < this.#notBefore) return false;
     if (startedAt === undefined || startedAt < this.#quietSince) return true;
     // A trial would give the same result again.
     if (isFresh && (this.#commandsPass || isTrial)) return false;
