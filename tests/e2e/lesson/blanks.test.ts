@@ -23,10 +23,12 @@ test("an empty blank doesn't run, a wrong value does, and the right one gets a t
   await field.press('Enter');
   await expect.poll(() => manager.text(), labTime).toContain('is in use');
   expect((await manager.text()).match(/secret rm/g)).toHaveLength(1);
+  await expect(blanks.getByText(w.wrongCommand)).toBeVisible();
   await expect(blanks.getByText(w.done)).toBeHidden();
   await manager.enter();
   await manager.run('docker secret rm my_mysql_password');
   await expect(blanks.getByText(w.done)).toBeVisible();
+  await expect(blanks.getByText(w.wrongCommand)).toBeHidden();
   await blanks.getByText(w.show).click();
   await expect(blanks.locator('.blanks_whole code')).toHaveText('docker secret rm my_mysql_password');
 });

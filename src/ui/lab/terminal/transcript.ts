@@ -25,6 +25,8 @@ export interface FinishedCommand {
   /** The further lines of the command. The screen shows them at the start of its output. */
   continued?: readonly string[];
   output: string;
+  /** Its exit status, unless the screen was read before it ended. */
+  exit?: number;
   /** The step of the lesson in which it was entered. */
   step?: string | undefined;
   /** Whether it ran in a replay, so that the learner has seen it before. */
@@ -45,6 +47,7 @@ interface EnteredCommand extends Required<
   Pick<FinishedCommand, 'idInLab' | 'command' | 'continued' | 'ranOn' | 'step' | 'isReplayed'>
 > {
   readonly view: View | undefined;
+  exit?: number;
 }
 
 /** How far a terminal's screen has been read. */
@@ -164,6 +167,7 @@ export class Transcript {
         for (const [terminal, reading] of readings) {
           if (reading.latest?.id !== message.id) continue;
           reading.latest.isDone = true;
+          for (const each of reading.unread) if (each.idInLab === message.id) each.exit = message.exit;
           if (this.#lab.isReplaying) for (const each of reading.unread) each.isReplayed = true;
           reading.isUpToDate = false;
           this.#readSoon(run, terminal, reading);
@@ -217,6 +221,7 @@ export class Transcript {
         step,
         ...each,
         ...(entered && { idInLab: entered.idInLab }),
+        ...(entered?.exit !== undefined && { exit: entered.exit }),
         ...(isReplayed && { isReplayed }),
         ...(continued.length > 0 && { continued }),
         ...(ranOn !== host && { ranOn }),

@@ -10,6 +10,9 @@ const refusal = /^unknown (shorthand )?flag|^Usage: |not a swarm manager|No such
 
 const noEngine = /^(Cannot connect to the Docker daemon|failed to connect to the docker API)/m;
 
+/** Ctrl-C, with status 130, only stops the waiting. */
+const hasFailed = ({ exit = 0 }: FinishedCommand): boolean => exit !== 0 && exit !== 130;
+
 /**
  * Ticks the commands that the text leaves to the learner, once they have run them.
  * @returns a function that stops it
@@ -32,11 +35,13 @@ export function tickAnswers({ lesson, transcript, announcer }: LabPage): () => v
     for (const button of document.querySelectorAll<HTMLElement>(
       `[data-step="${CSS.escape(step)}"] [data-template] [data-run]`,
     )) {
-      const { run = '', host = '' } = button.dataset;
+      const { run = '', host = '', fails } = button.dataset;
       const isAnyHost = host.startsWith('@') || isSwarmWide(run);
       const isOnHost = (each: FinishedCommand): boolean =>
         each.host === host || (isAnyHost && !noEngine.test(each.output));
-      const answers = ran.filter((each) => isOnHost(each) && runsSame(each.command, run));
+      const answers = ran.filter(
+        (each) => isOnHost(each) && (fails !== undefined || !hasFailed(each)) && runsSame(each.command, run),
+      );
       // A command that is asked for twice has to be run twice.
       tick(button.closest('[data-template]'), answers[asked.filter((each) => each === host + run).length]);
       asked.push(host + run);

@@ -79,6 +79,9 @@ export function Blanks({ node, scope: { locale, lesson, host, isOnOneHost }, chi
             })}
           </code>
         </pre>
+        <p class={css.mistake} hidden>
+          {command && !saved ? w.wrongCommand : w.wrongText}
+        </p>
       </div>
       <div class={`${css.buttons} needs-js`}>
         {!command && file !== undefined && (

@@ -1,4 +1,4 @@
-import { filledIn } from '../../../lessons/model/blanks.ts';
+import { blanksOf, filledIn } from '../../../lessons/model/blanks.ts';
 import * as css from './blanks.module.css';
 
 /* The fields of Blanks.tsx. A blank's text field holds its value, also when it's picked from the choices. */
@@ -30,7 +30,7 @@ function firstEmpty(block: Element): HTMLElement | undefined {
 
 /**
  * The text as the learner has filled it in, and the host if it was theirs to choose. If a blank is empty, it gets the
- * focus instead.
+ * focus instead. One of the author's wrong choices is pointed out, because Docker may well accept it.
  */
 export function readBlanks(
   block: HTMLElement,
@@ -43,7 +43,14 @@ export function readBlanks(
     return void say(notice.textContent);
   }
   const [values, host] = [fieldsOf(block).map(valueOf), hostList(block)?.value];
-  return { text: filledIn(block.dataset['template']!, (_, i) => values[i]!), ...(host && { host }) };
+  const template = block.dataset['template']!;
+  const isWrong = blanksOf(template).some(
+    ({ answer, choices }, i) => values[i] !== answer && choices.includes(values[i]!),
+  );
+  const mistake = block.querySelector<HTMLElement>(`.${css.mistake}`)!;
+  mistake.hidden = !isWrong;
+  if (isWrong) say(mistake.textContent);
+  return { text: filledIn(template, (_, i) => values[i]!), ...(host && { host }) };
 }
 
 /** Keeps each blank's controls in step. Enter moves on to an empty blank, and after the last one presses the block's button. */
@@ -55,7 +62,7 @@ export function startBlanks(until: AddEventListenerOptions): void {
     const block = target instanceof Element && blanksAround(target);
     if (!block) return;
     if (target instanceof HTMLSelectElement) pick(target);
-    block.querySelector<HTMLElement>(`.${css.lacking}`)!.hidden = true;
+    for (const notice of block.querySelectorAll<HTMLElement>(`.${css.lacking}, .${css.mistake}`)) notice.hidden = true;
   };
   const onKey = ({ key, target, isComposing, altKey, repeat }: KeyboardEvent): void => {
     const block = key === 'Enter' && target instanceof HTMLInputElement && blanksAround(target);

@@ -13,6 +13,9 @@ export const recall = {
   whichHost: 'On which host?',
   host: 'The host to run it on',
   fillFirst: 'Fill in every blank first.',
+  wrongCommand:
+    "That isn't what this step needs. See what Docker makes of it. If it changes the swarm, press Undo before you try again.",
+  wrongText: "That isn't what this step needs. Try it to see what happens, or change it.",
   blank: 'Blank {n} of {count}',
   blankAfter: 'Blank {n} of {count}, after {before}',
   cause: 'The cause',
