@@ -20,7 +20,7 @@ interface Returning {
   /** Absent unless it was due when the day began. */
   readonly task?: Task | undefined;
   /** The lower its numbers, the more urgent it is. */
-  readonly rank: readonly [number, number];
+  readonly rank: readonly [number, number, number];
   /** With today's work; undefined if it won't come back. */
   readonly dueIn: number | undefined;
 }
@@ -32,7 +32,7 @@ export function agendaOn(today: Day, course: Listed, incident?: Pick<Task, 'isDo
   const returning = [
     ...course.lessons.flatMap((lesson) => returningStep(lesson, today) ?? []),
     ...course.questions.flatMap((question) => returningQuestion(question, today) ?? []),
-  ].sort(({ rank: a }, { rank: b }) => a[0] - b[0] || a[1] - b[1]);
+  ].sort(({ rank: a }, { rank: b }) => a[0] - b[0] || a[1] - b[1] || a[2] - b[2]);
   const candidates: Task[] = [...returning.flatMap(({ task }) => task ?? []), ...openChallenges(course, today)];
   if (incident) candidates.push({ kind: 'incident', id: '', minutes: minutes.incident, isDone: incident.isDone });
   const waits = returning.flatMap(({ dueIn }) => dueIn ?? []);
@@ -57,7 +57,8 @@ function returningStep(lesson: ListedLesson, today: Day): Returning | undefined 
   return {
     task: wasDue ? { kind: 'step', id, minutes: lesson.minutes, isDone: isReviewedToday } : undefined,
     // Lessons that were finished before 1.0.0 may have no history, but their progress has the hints.
-    rank: [before.dueIn, -(before.hints ?? progress.hints?.[step] ?? 0)],
+    // Among equals, the longer task comes first, which is a repair.
+    rank: [before.dueIn, -(before.hints ?? progress.hints?.[step] ?? 0), -lesson.minutes],
     dueIn,
   };
 }
@@ -71,7 +72,7 @@ function returningQuestion(question: ListedQuestion, today: Day): Returning | un
   return {
     task: learned === today ? undefined : { kind: 'question', id, minutes: minutes.question, isDone: today in days },
     // The one that has waited longest for its turn comes first.
-    rank: [Math.max(0, ...[learned ?? [], earlier].flat().map(dayNumber)), 0],
+    rank: [Math.max(0, ...[learned ?? [], earlier].flat().map(dayNumber)), 0, 0],
     dueIn: days[today]?.solved ? undefined : 1,
   };
 }

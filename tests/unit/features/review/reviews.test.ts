@@ -36,6 +36,14 @@ test('lessons that were finished without a review history are due, those that ne
   expect(tasksOn('02', listed('new', 'begun', 'done', 'older', 'hard'))).toEqual(['hard', 'done', 'older']);
 });
 
+test('a repair goes before other tasks that are as overdue', () => {
+  newBrowser();
+  const course = listed('build', 'repair');
+  for (const { id } of course.lessons) saveProgress(id, finished);
+  const lessons = course.lessons.map((each) => ({ ...each, minutes: each.id === 'repair' ? 4 : 3 }));
+  expect(tasksOn('02', { ...course, lessons })).toEqual(['repair', 'build']);
+});
+
 test('a lesson that was finished today is due in two days', () => {
   newBrowser();
   browserReviews().recordLearned('nodes', '2026-03-02', { hints: 0, step });
