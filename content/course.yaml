@@ -94,14 +94,23 @@ parts:
       - delivery
       - upgrades
       - watching
-      - network-faults
       - shop-production
+  - title:
+      en: Network troubleshooting
+      ko: 네트워크 장애 진단
+    outcome:
+      en: Find out why services can't reach each other, from blocked ports to lost packets.
+      ko: 막힌 포트부터 사라지는 패킷까지, 서비스끼리 통신이 안 되는 원인을 찾을 수 있어요.
+    optional: true
+    lessons:
+      - network-faults
   - title:
       en: Capstone
       ko: 마무리
     outcome:
       en: Take a whole app from a half-finished stack file to production, and hand it over.
       ko: 미완성 스택 파일로 시작해 앱 전체를 운영 환경에 올리고 인수인계할 수 있어요.
+    optional: true
     lessons:
       - voting-app
   - title:
@@ -110,5 +119,6 @@ parts:
     outcome:
       en: Move a Compose app and its data to a swarm, and release it there without failed requests.
       ko: Compose로 운영하던 앱과 데이터를 스웜으로 옮기고, 무중단으로 배포할 수 있어요.
+    optional: true
     lessons:
       - compose-to-swarm

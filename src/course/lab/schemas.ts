@@ -272,6 +272,10 @@ export const courseFile = z.strictObject({
         outcome: text
           .optional()
           .describe('One sentence on what learners can now do, shown when they finish the part and the course.'),
+        optional: z
+          .boolean()
+          .optional()
+          .describe("The course is finished without it, and later lessons can't rely on what it teaches."),
         lessons: z
           .array(listedLesson)
           .min(1)

@@ -24,6 +24,8 @@ export interface Part {
   readonly title: Text;
   /** What learners can do once they have finished it. */
   readonly outcome?: Text;
+  /** The course is finished without it. */
+  readonly optional?: true;
   /** The IDs of its lessons, in order. */
   readonly lessons: readonly string[];
 }
@@ -110,6 +112,7 @@ export function readOutline(root: string, { edition, withoutDrafts, only, isForC
   const parts = entries.map((part) => ({
     title: textOf(part.title, edition),
     ...(part.outcome !== undefined && { outcome: textOf(part.outcome, edition) }),
+    ...(part.optional && { optional: true as const }),
     lessons: part.lessons.map(idOf),
   }));
   return {

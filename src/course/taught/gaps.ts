@@ -1,4 +1,5 @@
 import type { Challenge } from '../../lessons/model/challenge.ts';
+import { isOptional } from '../../lessons/model/roles.ts';
 import type { Action, Lesson, Step } from '../../lessons/model/schema.ts';
 import type { Course } from '../index.ts';
 import { neededBy } from './needs.ts';
@@ -66,12 +67,12 @@ function stopsIn(lesson: Lesson, { documents, challenges }: Course, vocabulary: 
   ];
 }
 
-function gapsAlong(route: readonly (readonly [Lesson, readonly Stop[]])[]): Gap[] {
+function gapsAlong(route: readonly (readonly [Lesson, readonly Stop[]])[], { parts }: Course): Gap[] {
   let known = new Set<string>();
   return route.flatMap(([lesson, stops]) => {
     const taught = new Set(known);
-    // Learners may skip a primer, so it only teaches for its own tasks.
-    if (!lesson.primer) known = taught;
+    // What learners may skip only teaches for its own tasks.
+    if (!isOptional(lesson, parts)) known = taught;
     return stops.flatMap(({ tasks, teaches }) => {
       const gaps = tasks.flatMap(({ ways, ...task }) => {
         const lacking = ways.map((needs) => needs.filter(({ id }) => !taught.has(id)).map(({ name }) => name));
@@ -87,8 +88,11 @@ function gapsAlong(route: readonly (readonly [Lesson, readonly Stop[]])[]): Gap[
 /** The gaps of a course's `own` steps, projects and challenges: in its order, and then on its core route alone. */
 export function gapsIn(course: Course, vocabulary: Vocabulary): Gap[] {
   const all = course.lessons.map((lesson) => [lesson, stopsIn(lesson, course, vocabulary)] as const);
-  const inCourse = gapsAlong(all);
-  const onCore = gapsAlong(all.filter(([{ id }]) => course.core?.includes(id)))
+  const inCourse = gapsAlong(all, course);
+  const onCore = gapsAlong(
+    all.filter(([{ id }]) => course.core?.includes(id)),
+    course,
+  )
     .filter((gap) => !inCourse.some(({ id, step, fault }) => id === gap.id && step === gap.step && fault === gap.fault))
     .map((gap) => ({ ...gap, isOnlyOnCore: true as const }));
   return [...inCourse, ...onCore];

@@ -18,7 +18,7 @@ import * as stepBarsCss from '../../ui/lesson/steps/step-bars.module.css';
 
 const linkOf = (id: string): HTMLAnchorElement => document.querySelector(`a[data-id="${CSS.escape(id)}"]`)!;
 
-type ListedLesson = LessonState & { role: string; isCore: boolean };
+type ListedLesson = LessonState & { role: string; isCore: boolean; isRequired: boolean };
 
 /** The lessons and projects of a part, with what this browser has stored of them. */
 function statesIn(part: Element): ListedLesson[] {
@@ -26,10 +26,11 @@ function statesIn(part: Element): ListedLesson[] {
     ...storedLesson(dataset['id']!, dataset['lesson']!, dataset['steps']!),
     role: dataset['role']!,
     isCore: 'core' in dataset,
+    isRequired: !('optional' in dataset),
   }));
   const projects = all.filter(({ role }) => role === 'project');
   const isPassed = projects.length > 0 && projects.every(isDone);
-  return all.map((each) => ({ ...each, isOptional: isPassed || each.role === 'primer' }));
+  return all.map((each) => ({ ...each, isOptional: isPassed || !each.isRequired }));
 }
 
 /** Where a learner on the core route continues: along it, and then with the lessons that it left out. */
@@ -58,8 +59,8 @@ export function showProgress(): void {
   if (lessons.every(({ states }) => !states)) return;
   document.querySelector('[data-primer]')?.remove();
   showHowFar(
-    lessons.filter(({ role }) => role === 'lesson'),
-    lessons.filter(({ role }) => role === 'project'),
+    lessons.filter(({ role, isRequired }) => role === 'lesson' && isRequired),
+    lessons.filter(({ role, isRequired }) => role === 'project' && isRequired),
   );
   const button = document.querySelector<HTMLAnchorElement>('[data-continue]')!;
   const last = localStore.readText(inCourse(lastLessonKey));

@@ -4,7 +4,7 @@ import { isGuideWithoutGoals } from '../../lessons/model/validate.ts';
 import type { Challenge } from '../../lessons/model/challenge.ts';
 import { hiddenControls, type Control } from '../../lessons/model/controls.ts';
 import { nodesOf, type LessonDocument } from '../../lessons/model/document.ts';
-import { roleOf, withRole } from '../../lessons/model/roles.ts';
+import { isOptional, roleOf, withRole } from '../../lessons/model/roles.ts';
 import type { Lesson } from '../../lessons/model/schema.ts';
 import { localeOf } from '../../i18n/text.ts';
 import { usagesOf, type Usage } from '../lesson/recall/taught-commands.ts';
@@ -61,8 +61,12 @@ export class Edition {
     this.pages = new Set(pagesOf(course));
     this.#usagesByLesson = new Map(this.lessons.map(({ id }) => [id, usagesOf(course.documents.get(id)!)]));
     // Many learners skip a primer, so its commands don't count as known.
-    const required = this.lessons.filter(({ primer }) => !primer);
-    this.usages = required.flatMap((lesson) => this.usagesOf(lesson));
+    this.usages = this.lessons.filter(({ primer }) => !primer).flatMap((lesson) => this.usagesOf(lesson));
+  }
+
+  /** The lessons that it takes to finish the course, without its projects. */
+  get required(): Lesson[] {
+    return withRole(this.lessons, 'lesson').filter((lesson) => !isOptional(lesson, this.parts));
   }
 
   /** For the `lang` attribute of the interface's parts; undefined where that is the page's language anyway. */

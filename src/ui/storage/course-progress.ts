@@ -12,7 +12,7 @@ export interface LessonState {
   readonly states: Readonly<Record<string, StepState>> | undefined;
   readonly at?: Progress['at'];
   readonly isEndUnread?: Progress['isEndUnread'];
-  /** The course doesn't lead to it: it's a primer, or the learner has passed the project of its part. */
+  /** The course doesn't lead to it: it's optional, or the learner has passed the project of its part. */
   readonly isOptional?: boolean;
 }
 

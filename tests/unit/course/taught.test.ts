@@ -85,7 +85,7 @@ describe('what teaches', () => {
     expect(await untaught(shown, task(['docker service create nginx']))).toEqual(expected);
   });
 
-  test('a hint, a primer and a later lesson do not', async () => {
+  test('a hint, a primer, an optional part and a later lesson do not', async () => {
     const hinted = {
       'scaling/lab.yaml': 'steps: { step: { checks: [{ service: web, running: 1 }], solution: [ls] } }',
     };
@@ -93,6 +93,13 @@ describe('what teaches', () => {
     for (const [shown, more] of [
       [`${goal}\n\n<Hint>\n\n${run(create)}\n\n</Hint>`, hinted],
       [run(create), { 'scaling/lab.yaml': 'primer: true' }],
+      [
+        run(create),
+        {
+          'course.yaml':
+            'title: Mine\nparts: [{ title: A, optional: true, lessons: [scaling] }, { title: B, lessons: [task] }]',
+        },
+      ],
       [run(create), outline('task, scaling')],
     ] as const)
       expect(await untaught(shown, { ...files, ...more })).toEqual(['docker service create']);

@@ -2,6 +2,7 @@ import { codeNumber } from '../model/hand-in-code.ts';
 import { asLesson } from '../../../lessons/model/challenge.ts';
 import { hostNames } from '../../../lessons/model/course-lab.ts';
 import { gradedStep } from '../../../lessons/model/revisions.ts';
+import { isOptional } from '../../../lessons/model/roles.ts';
 import type { Lesson } from '../../../lessons/model/schema.ts';
 import { startOf } from '../../../lessons/model/starts.ts';
 import { minutesFor, minutesForChallenge } from '../../plans/model/schedule.ts';
@@ -25,7 +26,7 @@ export const lessonChoices = (course: Edition): LessonChoice[] =>
     name: lesson.title,
     label: course.labelOf(lesson),
     place: course.shortLabelOf(lesson),
-    ...(lesson.primer && { isOptional: true }),
+    ...(isOptional(lesson, course.parts) && { isOptional: true }),
     minutes: classMinutes(course, lesson),
     hosts: hostNames(startOf(lesson.start)),
     steps: lesson.steps.map((step) => ({ id: step.id, title: step.title[course.locale] })),

@@ -18,6 +18,7 @@ interface Props {
   parts: readonly {
     readonly title: string;
     readonly outcome?: string | undefined;
+    readonly optional?: true | undefined;
     /** Each lesson's steps as `revisionsAsText` writes them, by its ID. */
     readonly lessons: readonly (readonly [id: string, revisions: string, role: Role])[];
   }[];
@@ -43,7 +44,14 @@ function FinishCard({ locale, parts, challenges, hasOnCall }: Props): JSX.Elemen
   const isPrimer = roles.get(id) === 'primer';
   const all = parts.flatMap(idsOf).filter((each) => roles.get(each) === (isProject ? 'project' : 'lesson'));
   const done = runner ? finishedLessons(runner, parts) : new Set<string>();
-  const milestone = runner && milestoneOf(id, parts.map(idsOf), done, (each) => roles.get(each)!);
+  const milestone =
+    runner &&
+    milestoneOf(
+      id,
+      parts.map((each) => ({ ...each, ids: idsOf(each) })),
+      done,
+      (each) => roles.get(each)!,
+    );
   const title =
     milestone &&
     fill(w.titles[isProject && milestone !== 'steps' ? 'project' : milestone], {
@@ -59,10 +67,11 @@ function FinishCard({ locale, parts, challenges, hasOnCall }: Props): JSX.Elemen
   if (milestone === 'steps') return <StepsLeft {...{ runner, locale }} />;
 
   const isLarge = milestone !== 'lesson';
-  const covered = milestone === 'course' ? parts.flatMap(idsOf) : idsOf(part);
+  const finished = milestone === 'course' ? parts.filter(({ optional }) => !optional) : [part];
+  const covered = finished.flatMap(idsOf);
   const shown = all.filter((each) => isProject || covered.includes(each));
   const count = { done: shown.filter((each) => done.has(each)).length, all: shown.length, part: part.title };
-  const outcomes = isLarge ? (milestone === 'course' ? parts : [part]).flatMap(({ outcome }) => outcome ?? []) : [];
+  const outcomes = isLarge ? finished.flatMap(({ outcome }) => outcome ?? []) : [];
   const invited = challenges
     .filter((each) => (isLarge ? covered.includes(each.after) : each.after === id) && !readResult(resultKey(each.id)))
     .slice(0, mostChallenges);

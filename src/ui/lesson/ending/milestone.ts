@@ -5,12 +5,10 @@ export type Milestone = 'steps' | 'lesson' | 'part' | 'course';
 
 /**
  * What a lesson completes, in whichever order the lessons were done. A part takes either its lessons or its projects.
- *
- * @param parts the IDs of the lessons in each part of the course
  */
 export function milestoneOf(
   lesson: string,
-  parts: readonly (readonly string[])[],
+  parts: readonly { readonly ids: readonly string[]; readonly optional?: boolean | undefined }[],
   done: ReadonlySet<string>,
   roleOf: (id: string) => Role = () => 'lesson',
 ): Milestone {
@@ -21,6 +19,7 @@ export function milestoneOf(
       .some((ids) => ids.length > 0 && ids.every((id) => done.has(id)));
   if (!done.has(lesson)) return 'steps';
   if (roleOf(lesson) === 'primer') return 'lesson';
-  if (parts.every(isComplete)) return 'course';
-  return isComplete(parts.find((part) => part.includes(lesson))!) ? 'part' : 'lesson';
+  const own = parts.find(({ ids }) => ids.includes(lesson))!;
+  if (!own.optional && parts.every(({ ids, optional }) => optional === true || isComplete(ids))) return 'course';
+  return isComplete(own.ids) ? 'part' : 'lesson';
 }

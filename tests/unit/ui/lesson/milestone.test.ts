@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { milestoneOf } from '../../../../src/ui/lesson/ending/milestone.ts';
 
-const parts = [['a', 'b'], ['c']];
+const parts = [{ ids: ['a', 'b'] }, { ids: ['c'] }, { ids: ['extra'], optional: true }];
 
 test.each([
   ['b', 'a c', 'steps'],
@@ -10,6 +10,7 @@ test.each([
   ['a', 'a b', 'part'],
   ['c', 'a c', 'part'],
   ['a', 'a b c', 'course'],
+  ['extra', 'a b c extra', 'part'],
 ])('lesson %s, with %s finished: %s', (lesson, done, milestone) => {
   expect(milestoneOf(lesson, parts, new Set(done.split(' ')))).toBe(milestone);
 });
@@ -23,7 +24,7 @@ test.each([
   ['a', 'primer a', 'lesson'],
 ])('a part takes its lessons or its project, but never its primer: %s, with %s finished', (lesson, done, milestone) => {
   const roleOf = (id: string) => (id === 'primer' || id === 'project' ? id : 'lesson');
-  expect(milestoneOf(lesson, [['primer', 'a', 'b', 'project'], ['c']], new Set(done.split(' ')), roleOf)).toBe(
-    milestone,
-  );
+  expect(
+    milestoneOf(lesson, [{ ids: ['primer', 'a', 'b', 'project'] }, { ids: ['c'] }], new Set(done.split(' ')), roleOf),
+  ).toBe(milestone);
 });

@@ -65,6 +65,7 @@ export const lesson = {
   stepClosed: 'Wait for your teacher to open the next step.',
   next: 'Next',
   nextLesson: 'Next lesson',
+  optionalLesson: 'Optional lesson',
   stepsOpen: '{n} {n|step|steps} left to do',
   note: 'Note',
   careful: 'Careful',

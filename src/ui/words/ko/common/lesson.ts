@@ -62,6 +62,7 @@ export const lesson: typeof en.lesson = {
   stepClosed: '강사가 다음 단계를 열면 계속할 수 있어요.',
   next: '다음',
   nextLesson: '다음 수업',
+  optionalLesson: '선택 수업',
   stepsOpen: '남은 단계 {n}개',
   note: '참고',
   careful: '주의',
