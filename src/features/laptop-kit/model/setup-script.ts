@@ -91,7 +91,9 @@ function linesOf(operation: Operation, hosts: readonly HostSpec[], variables: re
         return [`power_${action === 'powerup' ? 'on' : 'off'} ${target}`];
       if (action === 'start' || action === 'stop') return [`on ${target} 'systemctl ${action} docker'`];
       if (action === 'mtu') throw new Error("The kit can't limit the size of packets.");
-      return [`on ${target} ${word(linkCommand(addressOf(other), action === 'cut'))}`];
+      // As in the emulator, mending a link that is whole does nothing.
+      const command = linkCommand(addressOf(other), action === 'cut');
+      return [`on ${target} ${word(action === 'cut' ? command : `{ ${command}; } 2> /dev/null || true`)}`];
     }
   }
 }
