@@ -39,7 +39,8 @@ function* solves(lesson: Lesson, lab: LocalLab, actions: readonly Action[]): Lab
 export function* proveFaults(loaded: Lesson): LabWork<FaultProblem[]> {
   const problems: FaultProblem[] = [];
   for (const { lesson, step } of withOtherFaults(loaded))
-    for (const problem of yield* prove({ lesson, run: [] })) problems.push({ ...problem, lesson, step });
+    for (const problem of yield* prove({ lesson, run: [], from: lesson.steps.indexOf(step) }))
+      problems.push({ ...problem, lesson, step });
   if (problems.length > 0) return problems;
   for (const [i, { id, faults = [] }] of loaded.steps.entries())
     for (const { fault } of faults) {

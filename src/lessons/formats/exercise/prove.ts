@@ -16,7 +16,10 @@ const idle = 60 * second;
 /** The virtual time for which a caption may keep a learner waiting after the solution. */
 const captionDelay = 15 * second;
 
-type Provable = Pick<Exercise, 'lesson' | 'run' | 'checkPlaces'>;
+type Provable = Pick<Exercise, 'lesson' | 'run' | 'checkPlaces'> & {
+  /** The index of the first step to prove. Those before it are only solved. */
+  readonly from?: number;
+};
 
 export interface Problem {
   /** The place in the JSON, such as `steps[0].solution[1]`. */
@@ -106,7 +109,11 @@ function* unshownCaptions(lab: LocalLab, watch: CaptionWatch, place: string): La
   return watch.unshown().map((id) => ({ place: `${place}.captions.${id}`, what: neverShown }));
 }
 
-function* goThrough({ lesson, run, checkPlaces }: Provable, lab: LocalLab, problems: Problem[]): LabWork<void> {
+function* goThrough(
+  { lesson, run, checkPlaces, from = 0 }: Provable,
+  lab: LocalLab,
+  problems: Problem[],
+): LabWork<void> {
   /** Failing commands are mistakes of the author, which readers would not see. */
   const note = (place: string, actions: readonly Action[], results: readonly CommandResult[]): void => {
     const commands = actions.flatMap((action, i) => (typeof action === 'string' || 'line' in action ? [i] : []));
@@ -126,6 +133,10 @@ function* goThrough({ lesson, run, checkPlaces }: Provable, lab: LocalLab, probl
   for (const [i, step] of lesson.steps.entries()) {
     const place = `steps[${i}]`;
     note(`${place}.setup`, step.setup ?? [], yield* lab.run(begin(lesson, step, lab.view)));
+    if (i < from) {
+      yield* lab.run(solve(lesson, step, lab.view));
+      continue;
+    }
     const captions = watchCaptions(lab.lab, step);
     if (step.checks.length === 0) {
       yield* lab.run(solve(lesson, step, lab.view));
