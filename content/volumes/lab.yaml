@@ -1,7 +1,19 @@
 # yaml-language-server: $schema=../../public/schemas/lesson.json
 number: 12
-minutes: 16
+minutes: 19
 highlights: [--mount type=volume]
+
+revisions:
+  - [run-v, mount, moved, pin, bind, on-your-own]
+
+removed:
+  on-your-own:
+    title: { en: Set up a stateful service yourself, ko: 데이터가 있는 서비스 직접 띄우기 }
+    checks:
+      - { service: cache, volume: cachedata, target: /data, pinned: true }
+      - { tasks: cache, node: swarm-worker1, running: 1 }
+      - { service: cache, stable-for: 5s }
+    replacedBy: no-sales
 
 steps:
   run-v:
@@ -79,23 +91,42 @@ steps:
         mark: does not exist
         columns: [ERROR]
 
-  on-your-own:
+  no-sales:
     diagram: data
-    focus: cache
+    focus: ledger
     own: true
-    variants:
-      - { cache: cart, cachedata: cartdata, swarm-worker1: swarm-worker2 }
-      - { cache: queue, cachedata: queuedata }
+    diagnosis: true
     setup:
       - docker service ls -q | xargs -r docker service rm; sleep 3
     checks:
-      - { service: cache, volume: cachedata, target: /data, pinned: true }
-      - { tasks: cache, node: swarm-worker1, running: 1 }
-      - { service: cache, stable-for: 5s }
-      - { service: cache, repository: redis, quiet: true, since: 2 }
-      - { service: cache, writable: /data, quiet: true, since: 3 }
-    solution:
-      - docker service create --name cache --mount type=volume,source=cachedata,target=/data --constraint node.hostname==swarm-worker1 redis
+      - { id: found, file: /data/sales, service: ledger, contains: 3 teapots }
+      - { service: ledger, pinned: true, running: 1 }
+      - { service: ledger, writable: /data, quiet: true }
+    faults:
+      other-node:
+        setup:
+          - host: swarm-worker2
+            run: docker run --rm -v books:/data alpine sh -c 'echo 3 teapots > /data/sales'
+          - docker service create -d --name ledger --init --constraint node.hostname==swarm-worker1 --mount type=volume,source=books,target=/data alpine sleep 10000
+          - until: { service: ledger, running: 1 }
+        solution:
+          - docker service update --constraint-rm node.hostname==swarm-worker1 --constraint-add node.hostname==swarm-worker2 ledger
+      other-name:
+        setup:
+          - host: swarm-worker1
+            run: docker run --rm -v ledger-data:/data alpine sh -c 'echo 3 teapots > /data/sales'
+          - docker service create -d --name ledger --init --constraint node.hostname==swarm-worker1 --mount type=volume,source=ledger_data,target=/data alpine sleep 10000
+          - until: { service: ledger, running: 1 }
+        solution:
+          - docker service update --mount-add type=volume,source=ledger-data,target=/data ledger
+      other-path:
+        setup:
+          - host: swarm-worker2
+            run: docker run --rm -v accounts:/data alpine sh -c 'echo 3 teapots > /data/sales'
+          - docker service create -d --name ledger --init --constraint node.hostname==swarm-worker2 --mount type=volume,source=accounts,target=/var/data alpine sleep 10000
+          - until: { service: ledger, running: 1 }
+        solution:
+          - docker service update --mount-rm /var/data --mount-add type=volume,source=accounts,target=/data ledger
 
 experiments:
   keep-the-memo:

@@ -173,21 +173,63 @@ bind:
       run: sleep 10; docker exec $(docker ps -q -f name=conf) ls -l /conf
       stdout: total 0
 
-on-your-own:
+no-sales/other-node:
   alternatives:
-    - - docker service create --name cache --mount source=cachedata,target=/data --constraint node.ip==192.168.99.102 redis
-    - - docker service create -d --name cache --mount source=cachedata,target=/data redis
-      - docker service update --constraint-add node.ip==192.168.99.102/32 cache
+    - - docker node update --label-add data=books swarm-worker2
+      - docker service update --constraint-rm node.hostname==swarm-worker1 --constraint-add node.labels.data==books ledger
   nearMisses:
     - actions:
-        - docker service create -d --name cache --mount source=cachedata,target=/data --constraint node.hostname==swarm-worker1 alpine
-      unmet: { service: cache, stable-for: 5s }
+        - docker service update --force ledger
+      unmet: found
+    # It's beside its data, but only until the other nodes take tasks again.
     - actions:
-        - docker service create --name cache --mount source=cachedata,target=/data --constraint node.ip==192.168.99.0/24 redis
-      unmet: { service: cache, pinned: true }
+        - docker service update -d --constraint-rm node.hostname==swarm-worker1 --constraint-add node.role==worker ledger
+        - docker node update --availability drain swarm-worker1
+      unmet: { service: ledger, pinned: true }
+  expects:
+    - at: start
+      host: swarm-worker2
+      run: ls /var/lib/docker/volumes/books/_data
+      stdout: sales
+    - at: start
+      host: swarm-worker1
+      run: docker volume ls -q -f name=books
+      stdout: books
+    - host: '@ledger'
+      run: sleep 3; docker exec $(docker ps -q -f name=ledger) cat /data/sales
+      stdout: 3 teapots
+
+no-sales/other-name:
+  alternatives:
+    - - host: swarm-worker1
+        run: docker run --rm -v ledger-data:/old -v ledger_data:/new alpine cp /old/sales /new/
+  nearMisses:
     - actions:
-        - docker service create -d --name cache --mount source=cachedata,target=/data --constraint node.hostname==swarm-worker1 nginx
-      unmet: { service: cache, repository: redis }
+        - docker service update --mount-add type=volume,source=ledger-data,target=/data,readonly ledger
+      unmet: { service: ledger, writable: /data }
+  expects:
+    - at: start
+      host: swarm-worker1
+      run: docker volume ls -q -f name=ledger
+      stdout: |
+        ledger-data
+        ledger_data
+    - host: '@ledger'
+      run: sleep 3; docker exec $(docker ps -q -f name=ledger) cat /data/sales
+      stdout: 3 teapots
+
+no-sales/other-path:
+  alternatives:
+    - - docker service rm ledger
+      - docker service create --name ledger --constraint node.hostname==swarm-worker2 --mount source=accounts,target=/data alpine sleep 10000
+  nearMisses:
     - actions:
-        - docker service create --name cache --constraint node.hostname==swarm-worker1 --mount type=volume,source=cachedata,target=/data,readonly redis
-      unmet: { service: cache, writable: /data }
+        - docker service update --mount-add type=volume,source=data,target=/data ledger
+      unmet: found
+  expects:
+    - at: start
+      run: docker service inspect --pretty ledger | grep -A 2 Mounts
+      stdout: /var/data
+    - host: '@ledger'
+      run: sleep 3; docker exec $(docker ps -q -f name=ledger) cat /data/sales
+      stdout: 3 teapots
