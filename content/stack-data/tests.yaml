@@ -9,6 +9,9 @@ deploy:
       run: docker stack deploy -c shop.yml shop
       stdout: |
         Creating config shop_page_v1
+    - host: '@shop_web'
+      run: docker exec $(docker ps -q -f name=shop_web) cat /usr/share/nginx/html/index.html
+      stdout: welcome
     - run: sleep 2; curl -s swarm-worker2:8080
       stdout: |
         welcome
@@ -30,9 +33,6 @@ new-config:
               configs:
                 - source: sale
                   target: /usr/share/nginx/html/index.html
-            api:
-              image: demo/api:1
-              environment: {DB: "redis:6379"}
             redis:
               image: redis
               volumes: ["data:/data"]
@@ -55,9 +55,6 @@ new-config:
               configs:
                 - source: page_v1
                   target: /usr/share/nginx/html/index.html
-            api:
-              image: demo/api:1
-              environment: {DB: "redis:6379"}
             redis:
               image: redis
               volumes: ["data:/data"]
@@ -82,6 +79,9 @@ new-config:
       run: echo on sale > page.txt; docker stack deploy -c shop.yml shop
       stderr: only updates to Labels are allowed
       exit: 1
+    - host: '@shop_web'
+      run: docker exec $(docker ps -q -f name=shop_web) cat /usr/share/nginx/html/index.html
+      stdout: on sale
     - run: curl -s swarm-worker1:8080
       stdout: |
         on sale
@@ -89,76 +89,13 @@ new-config:
       stdout: |
         1
 
-networks:
-  alternatives:
-    - - file: /root/shop.yml
-        content: |
-          services:
-            web:
-              image: nginx:1.25
-              ports: ["8080:80"]
-              configs:
-                - source: page_v2
-                  target: /usr/share/nginx/html/index.html
-              networks: [default]
-            api:
-              image: demo/api:1
-              environment: {DB: "redis:6379"}
-              networks: [default, data]
-            redis:
-              image: redis
-              volumes: ["data:/data"]
-              networks: [data]
-          configs:
-            page_v2:
-              file: ./page.txt
-          volumes:
-            data:
-          networks: {data: {}}
-      - docker stack deploy -c shop.yml shop
-  nearMisses:
-    - actions:
-        - file: /root/shop.yml
-          content: |
-            services:
-              web:
-                image: nginx:1.25
-                ports: ["8080:80"]
-                configs:
-                  - source: page_v2
-                    target: /usr/share/nginx/html/index.html
-                networks: [front]
-              api:
-                image: demo/api:1
-                environment: {DB: "redis:6379"}
-                networks: [front]
-              redis:
-                image: redis
-                volumes: ["data:/data"]
-                networks: [back]
-            configs:
-              page_v2:
-                file: ./page.txt
-            volumes:
-              data:
-            networks: {front: {}, back: {}}
-        - docker stack deploy -c shop.yml shop
-      unmet: { service: shop_api, shares-network-with: shop_redis }
-    - actions:
-        - docker stack deploy -c shop.yml shop
-      unmet: { service: shop_web, isolated-from: shop_redis }
-  expects:
-    - host: '@shop_web'
-      run: docker exec $(docker ps -q -f name=shop_web) getent hosts redis
-      exit: 2
-
 remove:
   alternatives:
-    - - docker service rm shop_web shop_api shop_redis
+    - - docker service rm shop_web shop_redis
       - docker stack rm shop
   nearMisses:
     - actions:
-        - docker service rm shop_web shop_api shop_redis
+        - docker service rm shop_web shop_redis
       unmet: whole
     - actions:
         - docker service rm shop_web
@@ -179,19 +116,71 @@ remove:
       stdout: |
         shop_data
 
-on-your-own:
+rename:
+  alternatives:
+    - - "sed -i 's/data:/shop_data:/' shop.yml; echo '    external: true' >> shop.yml"
+      - docker stack deploy -c shop.yml store
   nearMisses:
     - actions:
-        - file: /root/notes.yml
-          content: |
-            services: {redis: {image: redis, volumes: ["data:/data"], deploy: {placement: {constraints: [node.role == manager]}}}}
-            volumes: {data: {}}
-        - docker stack deploy -c notes.yml notes
-      unmet: for-good
+        - "echo '    name: data' >> shop.yml"
+        - docker stack deploy -c shop.yml store
+      unmet: { service: store_redis, volume: shop_data, target: /data }
     - actions:
-        - file: /root/notes.yml
-          content: |
-            services: {redis: {image: redis, volumes: ["data:/data"]}}
-            volumes: {data: {}}
-        - docker stack deploy -c notes.yml notes
-      unmet: { service: notes_redis, pinned: true }
+        - docker stack deploy -c shop.yml store
+        - docker service update --mount-add source=shop_data,target=/data store_redis
+      unmet: in-the-file
+  expects:
+    - host: swarm-worker1
+      run: docker volume ls -q -f name=_data
+      stdout: |
+        shop_data
+        store_data
+    - run: "echo '{services: {a: {image: nginx, networks: [proxy]}}, networks: {proxy: {external: true}}}' | docker stack deploy -c - other"
+      stderr: is declared as external, but could not be found
+      exit: 1
+
+tidied/prefix:
+  alternatives:
+    - - "echo '    name: pages' >> wiki.yml"
+      - docker stack deploy -c wiki.yml wiki
+  nearMisses:
+    - actions:
+        - docker service update --mount-add source=pages,target=/srv/pages wiki_web
+      unmet: in-the-file
+  expects:
+    - at: start
+      host: swarm-worker2
+      run: docker volume ls -q -f name=pages
+      stdout: |
+        pages
+        wiki_pages
+    - host: swarm-worker2
+      run: sleep 3; docker exec $(docker ps -q -f name=wiki_web) cat /srv/pages/home
+      stdout: How to brew tea
+
+tidied/any-worker:
+  nearMisses:
+    - actions:
+        - docker node update --availability drain swarm-worker1
+      unmet: { service: wiki_web, pinned: true }
+    - actions:
+        - docker service update --constraint-add node.hostname==swarm-worker2 wiki_web
+      unmet: in-the-file
+  expects:
+    - at: start
+      run: docker service ps --format '{{.Node}}' wiki_web
+      stdout: swarm-worker1
+    - host: swarm-worker2
+      run: sleep 3; docker exec $(docker ps -q -f name=wiki_web) cat /srv/pages/home
+      stdout: How to brew tea
+
+tidied/one-half:
+  nearMisses:
+    - actions:
+        - "echo '    name: wiki_pages' >> wiki.yml"
+        - docker stack deploy -c wiki.yml wiki
+      unmet: found
+  expects:
+    - host: swarm-worker2
+      run: sleep 3; docker exec $(docker ps -q -f name=wiki_web) cat /srv/pages/home
+      stdout: How to brew tea

@@ -5,12 +5,12 @@ services:
     configs:
       - source: page_v2
         target: /usr/share/nginx/html/index.html
-  api:
-    image: demo/api:1
-    environment: {DB: "redis:6379"}
   redis:
     image: redis
     volumes: ["data:/data"]
+    deploy:
+      placement:
+        constraints: [node.hostname == swarm-worker1]
 configs:
   page_v2:
     file: ./page.txt

@@ -82,7 +82,7 @@ const reasons: readonly Reason[] = [
       ko: '{service}의 태스크 일부가 IP 주소를 받지 못해요. 네트워크의 서브넷이 가득 찼거나 다른 서브넷과 겹치는지 확인하세요.',
       en: "Some tasks of {service} get no IP address. Check whether a network's subnet is full, or overlaps another.",
     },
-    lesson: 'stack-data#networks',
+    lesson: 'overlay-networks#create',
   },
   {
     matches: ({ cause }) => cause === 'no-image',

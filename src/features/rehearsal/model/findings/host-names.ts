@@ -90,7 +90,9 @@ export const unknownHosts: Rule = (context) => {
       if (!text || !meant) return [];
       const what = say(text, { service, key, meant, host: showValues ? { ko: `(${host})`, en: ` (${host})` } : '' });
       const place = atVariable(context, service, key);
-      return [{ kind: 'unknown-host', subject: key, weight: 'serious', ...place, what, lesson: 'stack-data#networks' }];
+      return [
+        { kind: 'unknown-host', subject: key, weight: 'serious', ...place, what, lesson: 'service-discovery#by-name' },
+      ];
     }),
   );
 };

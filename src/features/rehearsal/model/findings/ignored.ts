@@ -149,7 +149,7 @@ export const unchangedNetworks: Rule = ({ content, observed, facts, lines }) =>
         weight: 'note',
         place,
         what: say(what, { key, keys: changed.join(', ') }),
-        lesson: 'stack-data#networks',
+        lesson: 'stack-data#rename',
       },
     ];
   });

@@ -195,7 +195,7 @@ function otherRefusal(context: Context, message: string): Refusal {
     what: joined(say(what, { cause: cause.replace(/\.?$/, '.') }), instead),
     ...(suggestion ? { suggestion } : {}),
     ...(isTooOld ? { proposal: { summary: raisedVersion, edits: [raiseVersion] } } : {}),
-    lesson: created ? 'stack-data#networks' : 'stacks#deploy',
+    lesson: created ? 'stack-data#rename' : 'stacks#deploy',
   };
 }
 

@@ -5,18 +5,15 @@ services:
     configs:
       - source: page_v2
         target: /usr/share/nginx/html/index.html
-    networks: [front]
-  api:
-    image: demo/api:1
-    environment: {DB: "redis:6379"}
-    networks: [front, back]
   redis:
     image: redis
     volumes: ["data:/data"]
-    networks: [back]
+    deploy:
+      placement:
+        constraints: [node.hostname == swarm-worker1]
 configs:
   page_v2:
     file: ./page.txt
 volumes:
   data:
-networks: {front: {}, back: {}}
+    name: shop_data
