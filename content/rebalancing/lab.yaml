@@ -1,9 +1,21 @@
 # yaml-language-server: $schema=../../public/schemas/lesson.json
 number: 6
-minutes: 12
+minutes: 13
 highlights: [service update --force]
 hosts: [swarm-manager, swarm-worker1, swarm-worker2, swarm-worker3]
 swarm: [swarm-manager, swarm-worker1, swarm-worker2]
+
+revisions:
+  - [scale-trick, force, grow-into, shrink, on-your-own]
+
+removed:
+  on-your-own:
+    title: { en: Fill the idle node, ko: 빈 노드에 태스크 직접 나눠 주기 }
+    checks:
+      - { tasks: web, per-active-node: 1 }
+      - { service: web, running: 4 }
+      - never: { tasks: web, running: < 3 }
+    replacedBy: two-services
 
 setup:
   - docker service create -d --name web --replicas 6 nginx:1.25
@@ -91,24 +103,30 @@ steps:
         run: docker service ps -f desired-state=running web
         columns: [NAME, NODE, CURRENT STATE]
 
-  on-your-own:
+  two-services:
     diagram: placement
     own: true
     variants:
-      - { swarm-worker2: swarm-worker1 }
+      - { swarm-worker2: swarm-worker1, reports: invoices }
     setup:
       - docker node update --availability drain swarm-worker2
       - until: { tasks: web, node: swarm-worker2, running: 0 }
       - until: { service: web, running: 4 }
+      - docker service create -d --name reports --replicas 4 nginx:1.25
+      - until: { service: reports, running: 4 }
       - docker node update --availability active swarm-worker2
     checks:
-      - { tasks: web, per-active-node: 1 }
-      - { service: web, running: 4 }
-      - id: web-below-three
-        never: { tasks: web, running: < 3 }
-      - { service: web, repository: nginx, quiet: true, since: 3 }
-      - { swarm: { active-workers: [swarm-worker1, swarm-worker2, swarm-worker3] }, quiet: true, since: 3 }
-      - { swarm: { ready: 4 }, quiet: true, since: 3 }
-      - { node: swarm-manager, availability: active, quiet: true, since: 3 }
+      - { id: web-even, all: [{ service: web, running: 4 }, { tasks: web, per-active-node: 1 }] }
+      - { id: web-whole, never: { tasks: web, running: < 4 } }
+      - { id: second-even, all: [{ service: reports, running: 4 }, { tasks: reports, per-active-node: 1 }] }
+      - { id: licensed, never: { tasks: reports, running: '> 4' } }
+      - { id: enough, never: { tasks: reports, running: < 3 } }
+      - { service: web, repository: nginx, quiet: true }
+      - { service: reports, repository: nginx, quiet: true }
+      - { swarm: { active-workers: [swarm-worker1, swarm-worker2, swarm-worker3] }, quiet: true }
+      - { swarm: { ready: 4 }, quiet: true }
+      - { node: swarm-manager, availability: active, quiet: true }
     solution:
-      - docker service update --force web
+      - docker service scale web=5
+      - docker service scale web=4
+      - docker service update --force reports

@@ -124,21 +124,29 @@ shrink:
     - run: docker service ps -f desired-state=running --format '{{.Node}}' web | sort | uniq -c | awk '{print $1}' | tr -d '\n'
       stdout: '1111'
 
-on-your-own:
+two-services:
   alternatives:
     - - docker service scale web=8
       - docker service scale web=4
+      - docker service scale reports=3
+      - docker service scale reports=4
   nearMisses:
     - actions:
-        - docker service scale web=1
-        - docker service scale web=4
-      unmet: web-below-three
+        - docker service update --force web
+        - docker service update --force reports
+      unmet: web-whole
+    - actions:
+        - docker service scale web=5 reports=5
+        - docker service scale web=4 reports=4
+      unmet: licensed
+    - actions:
+        - docker service scale reports=1
+        - docker service scale reports=4
+      unmet: enough
     - actions:
         - docker service scale web=5
-      unmet: { service: web, running: 4 }
-    - actions:
-        - docker service update -d --image httpd web
-      unmet: { service: web, repository: nginx }
+        - docker service update --force reports
+      unmet: web-even
     - actions:
         - docker node update --availability drain swarm-worker2
       unmet: { swarm: { active-workers: [swarm-worker1, swarm-worker2, swarm-worker3] } }
