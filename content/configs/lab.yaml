@@ -1,7 +1,28 @@
 # yaml-language-server: $schema=../../public/schemas/lesson.json
 number: 11
-minutes: 13
+minutes: 15
 highlights: [config create, --config]
+
+revisions:
+  - [make, decode, use, replace, everywhere, on-your-own]
+
+removed:
+  everywhere:
+    title: { en: Deliver a file to every node, ko: 모든 노드에 파일 전달하기 }
+    checks:
+      - { service: site, config: page, target: /usr/share/nginx/html/index.html }
+      - { file: /usr/share/nginx/html/index.html, service: site, contains: hello }
+      - { service: site, running: all }
+      - { requests: site, answered-by: 3 }
+    replacedBy: new-price
+    movedTo: configs#use
+  on-your-own:
+    title: { en: Change the page yourself, ko: 페이지 직접 바꾸기 }
+    checks:
+      - { file: /usr/share/nginx/html/index.html, service: site, contains: bye }
+      - { service: site, running: all }
+      - { tasks: site, per-active-node: 1 }
+    replacedBy: new-price
 
 setup:
   - file: /root/config.yml
@@ -71,36 +92,50 @@ steps:
       - docker config create registry-config-v2 config.yml
       - docker service update --config-rm registry-config --config-add source=registry-config-v2,target=/etc/docker/registry/config.yml yml_registry
 
-  everywhere:
+  new-price:
     diagram: data
-    focus: [page, site]
+    focus: site
+    own: true
+    diagnosis: true
     setup:
       - docker service ls -q | xargs -r docker service rm; sleep 3
       - docker config ls -q | xargs -r docker config rm
+      - echo Green tea costs 6 euros > page.txt
     checks:
-      - { service: site, config: page, target: /usr/share/nginx/html/index.html }
-      - { file: /usr/share/nginx/html/index.html, service: site, contains: hello }
+      - { id: priced, file: /usr/share/nginx/html/index.html, service: site, contains: Green tea costs 4 euros }
       - { service: site, running: all }
-      - { requests: site, answered-by: 3 }
-
-  on-your-own:
-    diagram: data
-    focus: [page, site]
-    own: true
-    variants:
-      - { bye: sorry }
-      - { bye: closed }
-    checks:
-      - { file: /usr/share/nginx/html/index.html, service: site, contains: bye }
-      - { service: site, running: all }
-      - { tasks: site, per-active-node: 1 }
-      - { service: site, reachable-on: 8080, quiet: true, since: 2 }
-      - { id: replaced, run: '! curl -s 127.0.0.1:8080 | grep hello', quiet: true, since: 2 }
-      - { requests: site, response: bye, since: 2 }
-    solution:
-      - echo bye | docker config create page-v2 -
-      - docker service update --config-rm page --config-add source=page-v2,target=/usr/share/nginx/html/index.html site
-      - curl -s 127.0.0.1:8080
+      - { tasks: site, per-active-node: 1, quiet: true }
+      - { service: site, reachable-on: 8080, quiet: true }
+    faults:
+      too-early:
+        setup:
+          - docker config create page-v1 page.txt
+          - docker config create page-v2 page.txt
+          - echo Green tea costs 4 euros > page.txt
+          - docker service create -d --name site --mode global -p mode=host,published=8080,target=80 --config source=page-v2,target=/usr/share/nginx/html/index.html nginx
+          - until: { service: site, running: 3 }
+        solution:
+          - docker config create page-v3 page.txt
+          - docker service update --config-rm page-v2 --config-add source=page-v3,target=/usr/share/nginx/html/index.html site
+      no-target:
+        setup:
+          - docker config create page-may page.txt
+          - echo Green tea costs 4 euros > page.txt
+          - docker config create page-june page.txt
+          - docker service create -d --name site --mode global -p mode=host,published=8080,target=80 --config source=page-may,target=/usr/share/nginx/html/index.html --config page-june nginx
+          - until: { service: site, running: 3 }
+        solution:
+          - docker service update --config-rm page-may --config-rm page-june --config-add source=page-june,target=/usr/share/nginx/html/index.html site
+      restarted:
+        setup:
+          - docker config create page page.txt
+          - docker service create -d --name site --mode global -p mode=host,published=8080,target=80 --config source=page,target=/usr/share/nginx/html/index.html nginx
+          - until: { service: site, running: 3 }
+          - echo Green tea costs 4 euros > page.txt
+          - docker service update -q --force --update-parallelism 0 site
+        solution:
+          - docker config create page-new page.txt
+          - docker service update --config-rm page --config-add source=page-new,target=/usr/share/nginx/html/index.html site
 
 experiments:
   who-can-read:

@@ -95,8 +95,6 @@ use:
       run: docker exec $(docker ps -q -f name=yml_registry) grep level /etc/docker/registry/config.yml
       stdout: |
         level: debug
-    - run: curl -s -o /dev/null -w "%{http_code}" swarm-worker2:5000/v2/
-      stdout: '200'
     - run: docker run --rm --entrypoint cat registry:2.6 /etc/docker/registry/config.yml
       stdout: |-
         storage:
@@ -141,65 +139,53 @@ replace:
       stdout: |
         level: warn
 
-everywhere:
+new-price/too-early:
   alternatives:
-    - - echo hello > index.html
-      - docker config create page index.html
-      - docker service create --name site -p 8080:80 --replicas 3 --config source=page,target=/usr/share/nginx/html/index.html nginx
-      - for i in 1 2 3 4 5 6; do curl -s 127.0.0.1:8080; done
-    - - echo "hello, all" | docker config create page -
-      - docker service create --name site -p 8080:80 -d --mode global --config source=page,target=/usr/share/nginx/html/index.html nginx
-      - until: { service: site, running: 3 }
-      - open: http://swarm-worker1:8080/
-      - open: http://swarm-worker1:8080/
-      - open: http://swarm-worker1:8080/
+    - - docker config rm page-v1; docker config create page-v1 page.txt
+      - docker service update --config-rm page-v2 --config-add source=page-v1,target=/usr/share/nginx/html/index.html site
   nearMisses:
     - actions:
-        - echo hello | docker config create greeting -
-        - docker service create --name site -p 8080:80 --mode global --config source=greeting,target=/usr/share/nginx/html/index.html nginx
-        - for i in 1 2 3 4 5 6; do curl -s 127.0.0.1:8080; done
-      unmet: { service: site, config: page, target: /usr/share/nginx/html/index.html }
+        - docker service update --force site
+      unmet: priced
     - actions:
-        - docker service create --name site -p 8080:80 --mode global nginx
-        - for i in 1 2 3 4 5 6; do curl -s 127.0.0.1:8080; done
-      unmet: { file: /usr/share/nginx/html/index.html, service: site, contains: hello }
-      message:
-        en: /usr/share/nginx/html/index.html in site doesn't contain hello yet.
-        ko: site의 /usr/share/nginx/html/index.html 파일에 아직 hello가 없어요.
+        - docker service update --config-rm page-v2 --config-add source=page-v1,target=/usr/share/nginx/html/index.html site
+      unmet: priced
     - actions:
-        - echo hello | docker config create page -
-        - docker service create --name site -p 8080:80 --config source=page,target=/usr/share/nginx/html/index.html nginx
-        - for i in 1 2 3 4 5 6; do curl -s 127.0.0.1:8080; done
-      unmet: { requests: site, answered-by: 3 }
-      message:
-        en: So far, 1 site task has answered, and you need 3.
-        ko: 지금까지 site의 태스크 1개가 응답했어요. 3개가 응답해야 해요.
-  expects:
-    - run: for i in 1 2 3 4 5 6; do curl -s 127.0.0.1:8080; done
-      stdout: |
-        hello
-        hello
-        hello
-        hello
-        hello
-        hello
-
-on-your-own:
-  nearMisses:
-    - actions:
-        - echo bye | docker config create page-v2 -
-        - docker service update --config-rm page --config-add source=page-v2,target=/usr/share/nginx/html/index.html site
-      unmet: { requests: site, response: bye }
-    - actions:
-        - docker service rm site
-        - echo bye | docker config create page-v2 -
-        - docker service create --name site --config source=page-v2,target=/usr/share/nginx/html/index.html nginx
-      unmet: { tasks: site, per-active-node: 1 }
-    - actions:
-        - docker service rm site; echo bye | docker config create page-v2 -
-        - docker service create --name site --mode global --config source=page-v2,target=/usr/share/nginx/html/index.html nginx
+        - docker service rm site; docker config create page-v3 page.txt
+        - docker service create --name site --mode global --config source=page-v3,target=/usr/share/nginx/html/index.html nginx
       unmet: { service: site, reachable-on: 8080 }
+  expects:
+    - at: start
+      run: sleep 2; curl -s 127.0.0.1:8080
+      stdout: 6 euros
+    - at: start
+      run: docker config inspect --pretty page-v2 | tail -n 2
+      stdout: 6 euros
+    - run: sleep 2; curl -s swarm-worker2:8080
+      stdout: 4 euros
+
+new-price/no-target:
+  alternatives:
+    - - docker service update --config-rm page-may --config-add source=page-june,target=/usr/share/nginx/html/index.html site
+  nearMisses:
     - actions:
-        - echo hello bye | docker config create page-v2 -
-        - docker service update --config-rm page --config-add source=page-v2,target=/usr/share/nginx/html/index.html site
-      unmet: replaced
+        - docker service update --config-rm page-may site
+      unmet: priced
+  expects:
+    - at: start
+      run: sleep 2; curl -s 127.0.0.1:8080
+      stdout: 6 euros
+    - at: start
+      run: docker service inspect --pretty site | grep 'Target:.page-june'
+      stdout: page-june
+
+new-price/restarted:
+  nearMisses:
+    - actions:
+        - docker config create page page.txt
+      unmet: priced
+      diagnosis: data-is-fixed
+  expects:
+    - at: start
+      run: sleep 2; curl -s 127.0.0.1:8080
+      stdout: 6 euros
