@@ -1,7 +1,17 @@
 # yaml-language-server: $schema=../../public/schemas/lesson.json
 number: 18
-minutes: 20
+minutes: 24
 highlights: [stack deploy -c]
+
+revisions:
+  - [deploy, edit, drift, compose-keys, release, tear-down, on-your-own]
+
+removed:
+  on-your-own:
+    title: { en: Write a stack file yourself, ko: 스택 파일 직접 작성하기 }
+    checks:
+      - { service: blog_web, stack: blog, running: 2, image: nginx }
+    replacedBy: monday
 
 setup:
   - file: /root/shop.yml
@@ -95,13 +105,19 @@ steps:
       - { service: shop_web, image: nginx:1.27, update-failure-action: rollback }
       - { stack: shop, redeployed: redis }
       - { service: shop_web, running: 4 }
+      - {
+          id: patient,
+          run: "docker service inspect -f '{{.Spec.TaskTemplate.ContainerSpec.StopGracePeriod}}' shop_web | grep -x 30s",
+          quiet: true,
+          since: 2,
+        }
     conditions:
       protected: { service: shop_web, image: nginx:1.27, update-failure-action: rollback, running: 4 }
     solution:
       - file: /root/shop.yml
         from: release/shop.yml
       - docker stack deploy -c shop.yml shop
-      - docker service ps shop_web
+      - docker stack ps shop
 
   tear-down:
     diagram: stack
@@ -123,21 +139,46 @@ steps:
       - until: { seen: { all: [{ service: shop_redis, exists: false }, { service: shop_web }], for: 30ms } }
       - docker stack rm shop
 
-  on-your-own:
+  monday:
     diagram: stack
     focus: blog
     own: true
-    variants:
-      - { blog: wiki, 블로그: 위키, 2: 3, two: three }
-      - { blog: forum, 블로그: 게시판, 2: 4, two: four }
-    checks:
-      - { service: blog_web, stack: blog, running: 2, image: nginx }
-      - {
-          id: in-the-file,
-          run: "for f in *.y*ml; do grep -E 'replicas: *.?2' $f; done | grep -q .",
-          quiet: true,
-          since: 2,
-        }
-    solution:
-      - "printf 'services:\\n  web:\\n    image: nginx\\n    deploy:\\n      replicas: 2\\n' > blog.yml"
+    diagnosis: true
+    # The blog first runs as it did after the repair by hand. Each fault then deploys the file that lacks the repair.
+    setup:
+      - { file: /root/blog.yml, from: monday/blog.yml }
       - docker stack deploy -c blog.yml blog
+      - until: { service: blog_web, running: 2 }
+    checks:
+      - { service: blog_web, running: 2 }
+      - { id: open, service: blog_web, reachable-on: 8000 }
+      - { service: blog_web, repository: demo/web, health-check: true, quiet: true }
+      - id: in-the-file
+        run: s() { docker service inspect -f '{{json .Spec.TaskTemplate.ContainerSpec}} {{json .Spec.Mode}} {{json .Spec.EndpointSpec.Ports}}' blog_web; }; a=$(s); docker stack deploy -c blog.yml blog && [ "$a" = "$(s)" ]
+        quiet: true
+    faults:
+      old-port:
+        setup:
+          - sed -i 's|8000:80"|8000:8080"|' blog.yml
+          - docker stack deploy -c blog.yml blog
+          - sleep 5
+          - until: { service: blog_web, running: 2 }
+        solution:
+          - sed -i 's|8000:8080"|8000:80"|' blog.yml
+          - docker stack deploy -c blog.yml blog
+      old-image:
+        setup:
+          - sed -i 's|web:1.1|web:2.0-crash|' blog.yml
+          - docker stack deploy -c blog.yml blog
+          - until: { service: blog_web, update: paused }
+        solution:
+          - sed -i 's|web:2.0-crash|web:1.1|' blog.yml
+          - docker stack deploy -c blog.yml blog
+      old-check:
+        setup:
+          - sed -i 's|wget -qO-|curl -f|' blog.yml
+          - docker stack deploy -c blog.yml blog
+          - until: { service: blog_web, update: paused }
+        solution:
+          - sed -i 's|curl -f|wget -qO-|' blog.yml
+          - docker stack deploy -c blog.yml blog

@@ -139,7 +139,7 @@ compose-keys:
 
 release:
   alternatives:
-    - - 'sed -i "s/nginx:1.25/nginx:1.27/; s/replicas: 4/replicas: 4\n      update_config: {failure_action: rollback, order: start-first}/" shop.yml'
+    - - 'sed -i "s/nginx:1.25/nginx:1.27\n    stop_grace_period: 30s/; s/replicas: 4/replicas: 4\n      update_config: {failure_action: rollback, order: start-first}/" shop.yml'
       - docker stack deploy -c shop.yml shop
   nearMisses:
     - actions:
@@ -149,6 +149,16 @@ release:
         - sed -i "s/nginx:1.25/nginx:1.27/" shop.yml
         - docker stack deploy -c shop.yml shop
       unmet: { service: shop_web, update-failure-action: rollback }
+    - actions:
+        - { file: /root/shop.yml, from: release/shop.yml }
+        - sed -i s/update_config/rollback_config/ shop.yml
+        - docker stack deploy -c shop.yml shop
+      unmet: { service: shop_web, update-failure-action: rollback }
+    - actions:
+        - { file: /root/shop.yml, from: release/shop.yml }
+        - sed -i /stop_grace_period/d shop.yml
+        - docker stack deploy -c shop.yml shop
+      unmet: patient
   expects:
     - run: docker service ls --format "{{.Image}} {{.Replicas}}" -f name=shop_web
       stdout: |
@@ -194,13 +204,43 @@ tear-down:
       stdout: |
         0
 
-on-your-own:
+monday/old-image:
+  alternatives:
+    - - docker service rollback blog_web
+      - sed -i s/2.0-crash/1.1/ blog.yml
   nearMisses:
     - actions:
-        - docker service create --name blog_web --replicas 2 nginx
-      unmet: { service: blog_web, stack: blog }
-    - actions:
-        - "printf 'services:\\n  web:\\n    image: nginx\\n' > blog.yml"
-        - docker stack deploy -c blog.yml blog
-        - docker service scale blog_web=2
+        - docker service rollback blog_web
       unmet: in-the-file
+    - actions:
+        - sed -i s/2.0-crash/1.1/ blog.yml
+      unmet: { service: blog_web, running: 2 }
+  expects:
+    - at: start
+      run: docker service inspect -f '{{.PreviousSpec.TaskTemplate.ContainerSpec.Image}}' blog_web | cut -d@ -f1
+      stdout: demo/web:1.1
+
+monday/old-port:
+  nearMisses:
+    - actions:
+        - docker service update --publish-rm 8080 --publish-add 8000:80 blog_web
+      unmet: in-the-file
+    - actions:
+        - sed -i s/8000:8080/8080:80/ blog.yml
+        - docker stack deploy -c blog.yml blog
+      unmet: open
+  expects:
+    - at: start
+      run: docker service inspect -f '{{json .PreviousSpec.EndpointSpec.Ports}}' blog_web
+      stdout: '"TargetPort":80,'
+
+monday/old-check:
+  nearMisses:
+    - actions:
+        - sed -i '/healthcheck/,/interval/d' blog.yml
+        - docker stack deploy -c blog.yml blog
+      unmet: { service: blog_web, health-check: true }
+  expects:
+    - at: start
+      run: docker service inspect -f '{{json .PreviousSpec.TaskTemplate.ContainerSpec.Healthcheck.Test}}' blog_web
+      stdout: wget

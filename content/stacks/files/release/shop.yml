@@ -1,6 +1,7 @@
 services:
   web:
     image: nginx:1.27
+    stop_grace_period: 30s
     ports:
       - "8080:80"
     deploy:
