@@ -1,7 +1,18 @@
 # yaml-language-server: $schema=../../public/schemas/lesson.json
 number: 16
-minutes: 16
+minutes: 17
 highlights: [node update --availability]
+
+revisions:
+  - [label, pause, drain, return, leave, on-your-own]
+
+removed:
+  on-your-own:
+    title: { en: Run a maintenance window, ko: 점검 직접 진행하기 }
+    checks:
+      - seen: { node: swarm-worker1, idle: true, availability: drain }
+      - { node: swarm-worker1, availability: active }
+    replacedBy: after-maintenance
 
 setup:
   - host: swarm-worker1
@@ -100,16 +111,41 @@ steps:
         mark: worker2
         columns: [ID, HOSTNAME, STATUS]
 
-  on-your-own:
+  after-maintenance:
     diagram: swarm
     own: true
-    variants:
-      - { swarm-worker1: swarm-worker2 }
+    diagnosis: true
+    setup:
+      - docker node update --availability active --label-add disk=ssd swarm-worker1
+      - docker service create -q --name search --constraint node.labels.disk==ssd nginx:1.25
     checks:
-      - id: swarm-worker1-drained
-        seen: { node: swarm-worker1, idle: true, availability: drain }
-      - { node: swarm-worker1, availability: active }
-    solution:
-      - docker node update --availability drain swarm-worker1
-      - until: { node: swarm-worker1, idle: true }
-      - docker node update --availability active swarm-worker1
+      - { id: back, tasks: search, node: swarm-worker1, running: 1, confirmed: true }
+      - { service: search, constraint: node.labels.disk==ssd, quiet: true }
+      - { node: swarm-worker1, listed: 1, role: worker, label: disk=ssd, quiet: true }
+    faults:
+      still-drained:
+        setup:
+          - docker node update --availability drain swarm-worker1
+          - sleep 15
+        solution:
+          - docker node update --availability active swarm-worker1
+      never-joined:
+        setup:
+          - { host: swarm-worker1, run: docker swarm leave }
+          - until: { node: swarm-worker1, status: down }
+          - sleep 10
+        solution:
+          - docker node rm swarm-worker1
+          - host: swarm-worker1
+            run: docker swarm join --token {worker-token} 192.168.99.101:2377
+          - docker node update --label-add disk=ssd swarm-worker1
+      listed-twice:
+        setup:
+          - { host: swarm-worker1, run: docker swarm leave }
+          - until: { node: swarm-worker1, status: down }
+          - host: swarm-worker1
+            run: docker swarm join --token {worker-token} 192.168.99.101:2377
+          - sleep 10
+        solution:
+          - docker node rm $(docker node ls --format '{{.ID}} {{.Status}}' | awk '$2=="Down" {print $1}')
+          - docker node update --label-add disk=ssd swarm-worker1

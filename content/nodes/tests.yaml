@@ -166,18 +166,29 @@ leave:
       stderr: is a cluster manager
       exit: 1
 
-on-your-own:
+after-maintenance/still-drained:
   nearMisses:
     - actions:
-        - docker node update --availability pause swarm-worker1
-        - sleep 20
-        - docker node update --availability active swarm-worker1
-      unmet: swarm-worker1-drained
+        - docker node update --label-add disk=ssd swarm-worker2
+      unmet: back
     - actions:
-        - { power: off, host: swarm-worker1 }
-        - until: { node: swarm-worker1, status: down }
-        - { power: on, host: swarm-worker1 }
-      unmet: swarm-worker1-drained
-      message:
-        en: 'The node has to stop taking tasks, and give up those it has.'
-        ko: '노드가 새 태스크를 받지 않고, 실행 중인 태스크도 내놓아야 해요.'
+        - docker node update --availability pause swarm-worker1
+      unmet: back
+
+after-maintenance/never-joined:
+  nearMisses:
+    - actions:
+        - docker node rm swarm-worker1
+        - { host: swarm-worker1, run: 'docker swarm join --token {worker-token} 192.168.99.101:2377' }
+      unmet: back
+  expects:
+    - at: start
+      host: swarm-worker1
+      run: 'docker info 2>/dev/null | grep Swarm:'
+      stdout: 'Swarm: inactive'
+
+after-maintenance/listed-twice:
+  nearMisses:
+    - actions:
+        - docker node update --label-add disk=ssd $(docker node ls | awk '/worker1 +Ready/ {print $1}')
+      unmet: { node: swarm-worker1, listed: 1 }
