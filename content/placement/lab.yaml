@@ -1,7 +1,17 @@
 # yaml-language-server: $schema=../../public/schemas/lesson.json
 number: 17
-minutes: 22
+minutes: 21
 highlights: [--constraint]
+
+revisions:
+  - [role, label, label-moves, spread, max, reserve, on-your-own]
+
+removed:
+  on-your-own:
+    title: { en: Keep a service in one rack, ko: 랙 하나에만 배치하기 }
+    checks:
+      - { service: report, running: 4, constraint: node.labels.rack==r1 }
+    replacedBy: short
 
 steps:
   role:
@@ -117,6 +127,12 @@ steps:
       - until: { tasks: mem, pending: true }
     checks:
       - { service: mem, running: 1, limit-memory: '> 0' }
+      - id: within
+        run: >-
+          docker service inspect -f '{{with .Spec.TaskTemplate.Resources}}{{.Limits.MemoryBytes}}
+          {{with .Reservations}}{{.MemoryBytes}}{{end}}{{end}}' mem | awk '{ exit ($1 + 0 < $2 + 0) }'
+        quiet: true
+        since: 2
     conditions:
       fits: { service: mem, running: 1, limit-memory: '> 0' }
     solution:
@@ -129,22 +145,43 @@ steps:
         mark: insufficient resources
         columns: [ERROR]
 
-  on-your-own:
+  short:
     diagram: placement
     focus: report
     own: true
-    variants:
-      - { report: backup, 4: 2, four: two, r1: r2, r2: r1, swarm-worker2: swarm-worker1 }
-      - { report: render, 4: 5, four: five }
+    diagnosis: true
     setup:
       - docker service ls -q | xargs -r docker service rm; sleep 3
+      - docker node update --label-add rack=r1 swarm-manager
+      - docker node update --label-add rack=r1 swarm-worker1
+      - docker node update --label-add rack=r2 swarm-worker2
     checks:
-      - { service: report, running: 4, constraint: node.labels.rack==r1 }
-      - {
-          id: by-rack,
-          run: "docker service inspect -f '{{json .Spec.TaskTemplate.Placement.Constraints}}' report | grep -q rack",
-          quiet: true,
-          since: 2,
-        }
-    solution:
-      - docker service create --name report --replicas 4 --constraint node.labels.rack==r1 nginx
+      - id: all-four
+        all:
+          - { service: report, running: 4 }
+          - { tasks: report, node: swarm-manager, running: 2 }
+          - { tasks: report, node: swarm-worker1, running: 2 }
+      - { service: report, constraint: node.labels.rack==r1, quiet: true }
+      - id: by-rack
+        run: docker service inspect -f '{{json .Spec.TaskTemplate.Placement.Constraints}}' report | grep -q rack
+        quiet: true
+    faults:
+      mislabeled:
+        setup:
+          - docker node update --label-add rack=rl swarm-worker1
+          - docker service create -d --name report --replicas 4 --replicas-max-per-node 2 --constraint node.labels.rack==r1 --reserve-cpu 0.1 --reserve-memory 64M nginx
+          - sleep 10
+        solution:
+          - docker node update --label-add rack=r1 swarm-worker1
+      typo:
+        setup:
+          - docker service create -d --name report --replicas 4 --replicas-max-per-node 2 --constraint node.labels.rak==r1 --reserve-cpu 0.1 --reserve-memory 64M nginx
+          - sleep 10
+        solution:
+          - docker service update -q --constraint-rm node.labels.rak==r1 --constraint-add node.labels.rack==r1 report
+      reserved:
+        setup:
+          - docker service create -d --name report --replicas 4 --replicas-max-per-node 2 --constraint node.labels.rack==r1 --reserve-cpu 100 --reserve-memory 64M nginx
+          - sleep 10
+        solution:
+          - docker service update -q --reserve-cpu 0.1 report

@@ -185,6 +185,9 @@ reserve:
       - docker service create -d --name mem --reserve-memory 32M --limit-memory 64M nginx
   nearMisses:
     - actions:
+        - docker service update -d --limit-memory 64M --reserve-memory 128M mem
+      unmet: within
+    - actions:
         - docker service update -d --reserve-memory 64M mem
       unmet: { service: mem, limit-memory: '> 0' }
       message:
@@ -205,20 +208,29 @@ reserve:
       stdout: |
         1/1
 
-on-your-own:
-  alternatives:
-    - - docker service create --name report --replicas 4 --constraint node.labels.rack!=r2 nginx
+short/mislabeled:
   nearMisses:
     - actions:
-        - docker service create --name report --replicas 4 --constraint node.hostname!=swarm-worker2 nginx
+        - docker service update --replicas-max-per-node 4 report
+      unmet: all-four
+    - actions:
+        - docker service update --constraint-rm node.labels.rack==r1 --constraint-add node.hostname!=swarm-worker2 report
+      unmet: { service: report, constraint: node.labels.rack==r1 }
+  expects:
+    - at: start
+      run: docker service ps --no-trunc --format '{{.Error}}' report | grep -o -m 1 'not satisfied on 2 nodes'
+      stdout: not satisfied on 2 nodes
+
+short/typo:
+  nearMisses:
+    - actions:
+        - docker node update --label-add rak=r1 swarm-manager; docker node update --label-add rak=r1 swarm-worker1
       unmet: by-rack
-    - actions:
-        - docker service create --name report --replicas 4 --placement-pref spread=node.labels.rack nginx
-      unmet: { service: report, constraint: node.labels.rack==r1 }
-      message:
-        en: Swarm could still place report on swarm-worker2.
-        ko: report가 아직 swarm-worker2에도 배치될 수 있어요.
-    - actions:
-        - docker node update --availability drain swarm-worker2
-        - docker service create --name report --replicas 4 nginx
-      unmet: { service: report, constraint: node.labels.rack==r1 }
+
+short/reserved:
+  alternatives:
+    - - docker service update --reserve-cpu 0.5 report
+  expects:
+    - at: start
+      run: docker service ps --no-trunc --format '{{.Error}}' report | grep -o -m 1 'insufficient resources'
+      stdout: insufficient resources
