@@ -26,31 +26,6 @@ once:
       stdout: |
         | migrating
 
-batch:
-  alternatives:
-    - - docker service create -d --name batch --mode replicated-job --replicas 5 --max-concurrent 1 alpine sleep 1
-    - - docker service create -d --max-concurrent=2 --replicas=5 --mode=replicated-job --name=batch alpine true
-  nearMisses:
-    - actions:
-        - docker service create -d --name batch --mode replicated-job --replicas 5 alpine sleep 3
-      unmet: more-than-two
-      message:
-        en: 'Create batch with a limit of two. If more have already run at once, remove it first.'
-        ko: '동시 실행을 2개로 제한해서 batch를 만드세요. 이미 더 많이 실행됐다면 먼저 지우세요.'
-    - actions:
-        - docker service create -d --name batch --mode replicated-job --replicas 2 alpine sleep 3
-      unmet: { service: batch, completed: 5 }
-      message:
-        en: 2 of 5 batch tasks have completed.
-        ko: batch의 태스크 5개 중 2개가 완료됐어요.
-    - actions:
-        - docker service create -d --name batch --mode replicated-job --replicas 6 --max-concurrent 2 alpine sleep 3
-      unmet: { service: batch, replicas: 5 }
-  expects:
-    - run: docker service ls -f name=batch --format '{{.Replicas}}'
-      stdout: |
-        0/2 (5/5 completed)
-
 per-node:
   alternatives:
     - - docker service create -d --mode=global-job --name=sweep alpine true
@@ -76,54 +51,110 @@ per-node:
         swarm-worker1 Complete
         swarm-worker2 Complete
 
-again:
-  alternatives:
-    - - docker service update -d --force migrate
-    - - docker service update --force --env-add ROUND=2 migrate
+dump:
   nearMisses:
     - actions:
-        - docker service rm migrate
-        - docker service create --name migrate --mode replicated-job alpine true
-      unmet: { service: migrate, reruns: '>= 1' }
-      message:
-        en: migrate hasn't been rerun yet.
-        ko: migrate를 아직 다시 실행하지 않았어요.
+        - docker service create --name dump --mode replicated-job --restart-condition none --constraint node.hostname==swarm-worker1 --network data --secret db_password --mount type=bind,source=/backups,target=/backups postgres:16 sh -c 'PGPASSWORD=$(cat /run/secrets/db_password) pg_dump -h db -U postgres > /backups/shop.sql'
+      unmet: saved
+
+bad-night:
+  alternatives:
+    - - docker service scale db=0
+      - docker service update -d --env-add NIGHT=2 dump; sleep 10
+      - ls -l /backups
+  nearMisses:
     - actions:
-        - docker service rollback migrate
-      unmet: { service: migrate, reruns: '>= 1' }
-      message:
-        en: migrate hasn't been rerun yet.
-        ko: migrate를 아직 다시 실행하지 않았어요.
+        - docker service update --force dump
+        - wc -c /backups/shop.sql
+      unmet: failed
     - actions:
-        - docker service update -d --image nginx migrate
-      unmet: { service: migrate, repository: alpine }
+        - wc -c /backups/shop.sql
+        - docker service scale db=0
+        - docker service update -d --force dump
+      unmet: looked
   expects:
-    - run: docker service ls -f name=migrate --format '{{.Replicas}}'
-      stdout: |
-        0/1 (1/1 completed)
-    - run: docker service logs migrate | grep -c migrating
-      stdout: |
-        2
-    - run: docker service create --name other --mode replicated-job --update-delay 5s alpine true
-      stderr: |
-        update and rollback configuration is not supported for jobs
+    - run: wc -c /backups/shop.sql
+      stdout: 0 /backups/shop.sql
+
+schedule:
+  nearMisses:
+    - actions:
+        - { file: /root/backup.yml, from: backup.yml }
+        - sed -i 's/&&/;/' backup.yml; docker stack deploy -c backup.yml shop; sleep 15
+        - docker service scale db=0
+      unmet: kept
+    - actions:
+        - { file: /root/backup.yml, from: backup.yml }
+        - sed -i 's/&&/||/' backup.yml; docker stack deploy -c backup.yml shop; sleep 15
+        - docker service scale db=0
+      unmet: kept
+    - actions:
+        - { file: /root/backup.yml, from: backup.yml }
+        - docker stack deploy -c backup.yml shop
+      unmet: outage
+  expects:
+    - run: sed 's/=$\$/=$/' backup.yml | docker stack config -c -
+      stderr: invalid interpolation format
       exit: 1
 
-on-your-own:
-  alternatives:
-    - - docker service create --name load --mode replicated-job --replicas 4 alpine sleep 2
-      - docker service rm load
-      - docker service create --name load --mode replicated-job --replicas 4 --max-concurrent 1 alpine sleep 2
+restore:
   nearMisses:
     - actions:
-        - docker service create --name load --mode replicated-job --replicas 4 --max-concurrent 1 alpine
-      unmet: loader
+        - docker service update --replicas 1 --constraint-rm node.hostname==swarm-worker1 --constraint-add node.hostname==swarm-worker2 db
+        - until docker exec $(docker ps -q -f name=shop_backup) pg_isready -q -h db; do sleep 2; done; sleep 12
+        - docker exec $(docker ps -q -f name=shop_backup) sh -c 'PGPASSWORD=$(cat /run/secrets/db_password) psql -q -h db -U postgres -f /backups/shop.sql'
+        - host: '@db'
+          run: docker exec $(docker ps -q -f name=db) psql -U postgres -c 'select count(*) from orders'
+      unmet: counted
     - actions:
-        - docker service create -d --name load --restart-delay 1s alpine sleep 2
-      unmet: { service: load, mode: replicated-job }
+        - docker service update --replicas 1 --constraint-rm node.hostname==swarm-worker1 --constraint-add node.hostname==swarm-worker2 db
+        - host: '@db'
+          run: sleep 10; docker exec $(docker ps -q -f name=db) psql -U postgres -c 'select 137'
+      unmet: restored
+  expects:
+    - run: grep -c teapot /backups/restore.sql
+      stdout: '137'
+
+drill/same-server:
+  alternatives:
+    - - docker service update --constraint-rm 'node.hostname == swarm-worker2' --constraint-add node.role==manager shop_backup
+  nearMisses:
+    # One copy by hand isn't a backup on a schedule.
     - actions:
-        - docker service create --name load --mode replicated-job --replicas 4 alpine sleep 2
-      unmet: more-than-one
+        - scp swarm-worker2:/backups/shop.sql /backups/
+      unmet: passes
+  expects:
+    - at: start
+      host: swarm-worker2
+      run: grep -c teapot /backups/shop.sql
+      stdout: '137'
+    - run: sleep 15; grep -c teapot /backups/shop.sql
+      stdout: '137'
+
+drill/no-password:
+  nearMisses:
     - actions:
-        - docker service create -d --name load --mode replicated-job --replicas 5 --max-concurrent 1 alpine sleep 2
-      unmet: { service: load, replicas: 4 }
+        - docker service update --force shop_backup
+      unmet: passes
+    - actions:
+        - sed -i 's/=$password/=$$password/' backup.yml
+        - docker stack deploy -c backup.yml backup
+      unmet: only-one
+  expects:
+    - at: start
+      run: docker service logs shop_backup 2>&1 | grep -o -m 1 'no password supplied'
+      stdout: no password supplied
+    - run: sleep 15; grep -c teapot /backups/shop.sql
+      stdout: '137'
+
+drill/overwrites:
+  nearMisses:
+    - actions:
+        - docker service scale db=0
+      unmet: running
+  expects:
+    - at: start
+      run: grep -c teapot /backups/shop.sql
+      stdout: '137'
+    - run: sleep 15; grep -c teapot /backups/shop.sql
+      stdout: '137'

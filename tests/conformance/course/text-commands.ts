@@ -15,10 +15,10 @@ import { withVisitorLoops } from './visitor-loops.ts';
 const lineOf = (action: Action): string | undefined =>
   typeof action === 'string' ? action : 'line' in action ? action.line : undefined;
 
-/** The commands of a text, apart from those that open an editor: the solution writes the edited file instead. */
+/** The commands of a text, apart from those that open an editor or save a file: the solution writes the file instead. */
 const commandsIn = (nodes: readonly DocumentNode[]): Command[] =>
   allNodes(nodes).flatMap((node) =>
-    node.type === 'command' && !/^(vi|nano) /.test(node.line)
+    node.type === 'command' && !/^(vi|nano) |<<'END_OF_FILE'/.test(node.line)
       ? { line: node.line, ...(node.host ? { host: node.host } : {}) }
       : [],
   );

@@ -287,7 +287,7 @@ export const jobs = perService((context, service, { deploy }) => {
     weight: 'note',
     ...at(context, service, 'deploy.mode'),
     what: say(what, { service }),
-    lesson: 'jobs#again',
+    lesson: 'jobs#once',
     ...(isNow ? whenDeployed(context) : {}),
   };
 });

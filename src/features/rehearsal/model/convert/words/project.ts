@@ -60,7 +60,7 @@ export const projectWords = {
       '스택에 넣은 잡은 배포할 때마다 실행되고, 그 밖에는 실행되지 않거든요.',
       "A stack's jobs run with every deployment, and at no other time.",
     ),
-    lesson: 'jobs#again',
+    lesson: 'jobs#schedule',
   },
   unenforced: {
     what: text('이 제한은 더 이상 적용되지 않아요: {names}', 'No longer restrained by {names}.'),
