@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../public/schemas/lesson.json
 number: 35
-minutes: 45
+minutes: 110
 project: { folder: /root/shop, continues: shop-vacation }
 hosts: [swarm-manager, swarm-worker1, swarm-worker2, swarm-manager2, swarm-manager3]
 setup:
@@ -158,7 +158,7 @@ steps:
     diagram: architecture
     checks:
       - id: fire
-        taughtIn: [volumes, stack-data, upgrades]
+        taughtIn: [volumes, stack-data, jobs]
         drill:
           expect: Little Teapot
           orders: /api/orders
