@@ -42,13 +42,16 @@ ENV BLOG_VERSION=1.1
 CMD ["blog"]
 
 FROM python:3.13-alpine AS with_python
-COPY --from=with_nginx /usr/local/bin/api /usr/local/bin/pool /usr/local/bin/
+COPY --from=with_nginx /usr/local/bin/api /usr/local/bin/pager /usr/local/bin/pool /usr/local/bin/
 # Compile the modules now, so that containers start quickly.
 RUN python3 -c 'import http.server, signal, encodings.idna'
 EXPOSE 80
 
 FROM with_python AS api-1
 CMD ["api"]
+
+FROM with_python AS pager-1
+CMD ["pager"]
 
 FROM with_python AS pool-1
 CMD ["pool"]

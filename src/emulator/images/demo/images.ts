@@ -8,7 +8,7 @@ import { lazy } from '../../sim/index.ts';
 const layers = [3_640_000, 1_200_000];
 
 /** The images whose real programs in `kit/demo` are written in Python. */
-const inPython = /^(api|pool|shop)$/;
+const inPython = /^(api|pager|pool|shop)$/;
 
 export const demo = (repository: string, tag: string, program: Program, owner = 'demo'): ImageDefinition =>
   image(`${owner}/${repository}`, {

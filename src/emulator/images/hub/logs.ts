@@ -88,7 +88,6 @@ export const logs: Readonly<Record<string, Log>> = {
   },
   'prom/prometheus': { log: metrics },
   'stefanprodan/swarmprom-prometheus': { log: metrics },
-  'prom/alertmanager': { log: alerts },
   'stefanprodan/swarmprom-alertmanager': { log: alerts },
   'prom/node-exporter': { log: exporter },
   'stefanprodan/swarmprom-node-exporter': { log: exporter },

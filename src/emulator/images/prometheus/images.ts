@@ -4,7 +4,7 @@ import { catalogue } from '../hub/facts.ts';
 import { imageOf } from '../hub/facts-image.ts';
 import type { Repository } from '../hub/repository.ts';
 
-/* The images of Prometheus and of its exporter: configuration as in the table, with programs of their own. */
+/* The images of Prometheus, its exporter and Alertmanager: configuration as in the table, with programs of their own. */
 
 const server = (version: string): Program =>
   function* (self) {
@@ -20,6 +20,22 @@ const exporter = (version: string): Program =>
   function* (self) {
     return yield* (yield* load(() => import('./node-exporter.ts'))).nodeExporter(version)(self);
   };
+
+const manager = (version: string): Program =>
+  function* (self) {
+    return yield* (yield* load(() => import('./alertmanager/server.ts'))).alertmanager(version)(self);
+  };
+
+/** The configuration in Alertmanager's image: a webhook at which nothing listens. */
+const usualRoute = `route:
+  receiver: web.hook
+  group_by: [alertname]
+  repeat_interval: 1h
+receivers:
+  - name: web.hook
+    webhook_configs:
+      - url: http://127.0.0.1:5001/
+`;
 
 /** The configuration in the image: the server watches itself. */
 const usual = `global:
@@ -41,6 +57,10 @@ const programs: Readonly<Record<string, Programs>> = {
     '/etc/prometheus/prometheus.yml': usual,
   }),
   'prom/node-exporter': (version) => ({ '/bin/node_exporter': exporter(version) }),
+  'prom/alertmanager': (version) => ({
+    '/bin/alertmanager': manager(version),
+    '/etc/alertmanager/alertmanager.yml': usualRoute,
+  }),
 };
 
 const baseOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);

@@ -9,6 +9,7 @@ import type { Group } from './config/rule-file.ts';
 import { metric } from './exposition.ts';
 import { FlagError } from './flags.ts';
 import { Log } from './log.ts';
+import { Notifier } from './notifier.ts';
 import { pageOf } from './pages.ts';
 import { QueryError } from './promql/tokens.ts';
 import { LivingRule } from './rules.ts';
@@ -75,7 +76,10 @@ class Server implements Monitor {
       group.rules.map((rule) => new LivingRule(group, rule, settings.externalLabels)),
     );
     this.pools = settings.jobs.map((job) => new ScrapePool(this.#self, job, this.storage, this.log));
-    this.#ends = groups.map((group) => this.#self.thread(this.#judge(group, group.interval ?? settings.evaluation)));
+    const notifier = new Notifier(this.#self, settings, this.log);
+    this.#ends = groups.map((group) =>
+      this.#self.thread(this.#judge(group, group.interval ?? settings.evaluation, notifier)),
+    );
     yield* this.log.notify(noticesAbout(configFile, settings));
     for (const file of ruleFiles) yield* this.log.notify(noticesAbout(file.path, file));
     yield* this.log.write('INFO', 'Completed loading of configuration file', { filename: configFile });
@@ -101,10 +105,13 @@ class Server implements Monitor {
     return err;
   }
 
-  *#judge(group: Group, interval: number): Co<never> {
+  *#judge(group: Group, interval: number, notifier: Notifier): Co<never> {
     for (;;) {
       yield* this.#self.sleep(interval * second);
-      for (const rule of this.rules) if (rule.group === group) rule.evaluate(this.storage, this.now);
+      for (const rule of this.rules.filter((each) => each.group === group)) {
+        rule.evaluate(this.storage, this.now);
+        notifier.report(rule, interval);
+      }
     }
   }
 

@@ -61,6 +61,11 @@ function servers(programs: Programs): Image[] {
 
 function monitoring(programs: Programs): Image[] {
   const prometheus = [...programs.unpacked('/usr/bin/prometheus'), ...programs.unpacked('/usr/bin/promtool')];
+  const alertmanager = [
+    ...programs.unpacked('/usr/bin/prometheus-alertmanager', '/usr/bin/alertmanager'),
+    // Debian's build reads its templates from there.
+    programs.data('/usr/share/prometheus/alertmanager'),
+  ];
   return [
     pulled('prom/prometheus:latest', prometheus, {
       Entrypoint: ['/usr/bin/prometheus'],
@@ -71,6 +76,12 @@ function monitoring(programs: Programs): Image[] {
     pulled('prom/node-exporter:latest', programs.unpacked('/usr/bin/prometheus-node-exporter'), {
       Entrypoint: ['/usr/bin/prometheus-node-exporter'],
       ExposedPorts: setOf('9100/tcp'),
+    }),
+    pulled('prom/alertmanager:latest', alertmanager, {
+      Entrypoint: ['/usr/bin/alertmanager'],
+      Cmd: ['--config.file=/etc/alertmanager/alertmanager.yml', '--storage.path=/alertmanager'],
+      ExposedPorts: setOf('9093/tcp'),
+      Volumes: setOf('/alertmanager'),
     }),
   ];
 }

@@ -9,7 +9,7 @@ work=$(mktemp -d); trap 'rm -rf "$work"' EXIT; cd "$work"; chmod 755 .
 
 # The libraries are those that a minimal Debian lacks.
 apt-get -qq -o APT::Sandbox::User=root download nginx redis-tools docker-registry prometheus prometheus-node-exporter \
-  apache2-utils libapr1 libaprutil1 libatomic1 libexpat1 libjemalloc2 liblzf1 libssl3 \
+  prometheus-alertmanager apache2-utils libapr1 libaprutil1 libatomic1 libexpat1 libjemalloc2 liblzf1 libssl3 \
   postgresql-15 postgresql-client-15 libpq5 libicu72 libxml2 libreadline8 libldap-2.5-0 libsasl2-2 libgssapi-krb5-2 \
   libkrb5-3 libk5crypto3 libkrb5support0 libkeyutils1 python3.11-minimal libpython3.11-minimal libpython3.11-stdlib
 

@@ -55,5 +55,5 @@ export function loadConfiguration(self: Process, path: string): Configuration {
 }
 
 /** One sentence for each setting of a file that is not emulated. */
-export const noticesAbout = (path: string, { notEmulated }: Settings | RuleFile): string[] =>
+export const noticesAbout = (path: string, { notEmulated }: Pick<Settings, 'notEmulated'>): string[] =>
   notEmulated.map((setting) => `Swarmbox does not emulate ${setting} in ${path.slice(path.lastIndexOf('/') + 1)}`);

@@ -74,6 +74,18 @@ export const scrapeConfig = struct(
   native_histogram_bucket_limit native_histogram_min_bucket_factor scrape_classic_histograms track_timestamps_staleness`,
 );
 
+const alertmanagerConfig = struct(
+  'config.plain',
+  {
+    scheme: string,
+    api_version: string,
+    static_configs: listOf(staticConfig, '[]*targetgroup.Group'),
+    dns_sd_configs: listOf(dnsConfig, '[]*dns.SDConfig'),
+  },
+  `${httpClientKeys} ${otherDiscoveries} alert_relabel_configs dockerswarm_sd_configs path_prefix relabel_configs sigv4
+  timeout`,
+);
+
 export const configFile = struct(
   'config.plain',
   {
@@ -84,8 +96,13 @@ export const configFile = struct(
     ),
     rule_files: strings,
     scrape_configs: listOf(scrapeConfig, '[]*config.ScrapeConfig'),
+    alerting: struct(
+      'config.plain',
+      { alertmanagers: listOf(alertmanagerConfig, 'config.AlertmanagerConfigs') },
+      'alert_relabel_configs',
+    ),
   },
-  'alerting otlp remote_read remote_write runtime scrape_config_files storage tracing',
+  'otlp remote_read remote_write runtime scrape_config_files storage tracing',
 );
 
 const texts = mapOf(string, 'map[string]string');

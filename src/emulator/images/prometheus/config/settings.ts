@@ -30,6 +30,8 @@ export interface Settings {
   readonly evaluation: number;
   readonly ruleFiles: readonly string[];
   readonly externalLabels: Labels;
+  /** Where alerts are sent. */
+  readonly alertmanagers: readonly Discovery[];
   /** The settings that have no effect here. */
   readonly notEmulated: readonly string[];
 }
@@ -80,11 +82,18 @@ export function readSettings(content: string): Settings {
   const jobs = configs.map((config) => jobOf(config, defaults));
   const twice = jobs.find(({ name }, i) => jobs.findIndex((job) => job.name === name) < i);
   if (twice) throw new SettingsError(`found multiple scrape configs with job name ${JSON.stringify(twice.name)}`);
+  const managers = value.alerting?.alertmanagers ?? [];
+  const usesHttps = [...jobs, ...managers].some(({ scheme }) => scheme === 'https');
+  const usesOldApi = managers.some(({ api_version: version = 'v2' }) => version !== 'v2');
   return {
     jobs,
     evaluation: global.evaluation_interval || 60,
     ruleFiles,
     externalLabels: global.external_labels ?? {},
-    notEmulated: [...notEmulated, ...(jobs.some(({ scheme }) => scheme === 'https') ? ['scheme: https'] : [])],
+    alertmanagers: managers.flatMap(({ static_configs: fixed = [], dns_sd_configs: named = [] }) => [
+      ...fixed.map(staticDiscovery),
+      ...named.map(dnsDiscovery),
+    ]),
+    notEmulated: [...notEmulated, ...(usesHttps ? ['scheme: https'] : []), ...(usesOldApi ? ['api_version'] : [])],
   };
 }

@@ -33,10 +33,10 @@ describe('prometheus.yml', () => {
 
   it('names the keys that are not emulated, at every level', () => {
     const job = withJob('scheme: https\n  dockerswarm_sd_configs: [{host: x, role: nodes, tls_config: {}}]');
-    expect(readSettings(`global: {sample_limit: 1}\n${job}alerting: {}`).notEmulated).toEqual([
+    expect(readSettings(`global: {sample_limit: 1}\n${job}remote_write: []`).notEmulated).toEqual([
       'sample_limit',
       'tls_config',
-      'alerting',
+      'remote_write',
       'scheme: https',
     ]);
   });
