@@ -37,6 +37,26 @@ full:
       stderr: no space left on device
       exit: 125
 
+clean:
+  alternatives:
+    - - docker service create --name clean --mode global-job --mount type=bind,source=/var/run/docker.sock,target=/var/run/docker.sock docker:cli docker system prune -af
+    - - docker service create -d --name clean --mode global --mount type=bind,source=/var/run/docker.sock,target=/var/run/docker.sock docker:cli docker image prune -af
+      - sleep 20; docker service rm clean; sleep 10
+      - docker service create --name clean --mode global-job --mount type=bind,source=/var/run/docker.sock,target=/var/run/docker.sock docker:cli docker image prune -af
+  nearMisses:
+    - actions:
+        - docker service create --name clean --mode replicated-job --mount type=bind,source=/var/run/docker.sock,target=/var/run/docker.sock docker:cli docker image prune -af
+      unmet: { service: clean, completed: 3 }
+    - actions:
+        - docker service create --name clean --mode global -d --restart-condition none --mount type=bind,source=/var/run/docker.sock,target=/var/run/docker.sock docker:cli docker image prune -af
+      unmet: { service: clean, mode: global-job }
+    - actions:
+        - docker service create --name clean --mode global-job --mount type=bind,source=/var/run/docker.sock,target=/var/run/docker.sock docker:cli
+      unmet: pruned
+    - actions:
+        - docker service create --name clean --mode global-job --mount type=bind,source=/var/run/docker.sock,target=/var/run/docker.sock docker:cli docker image prune -af --filter until=168h
+      unmet: pruned
+
 metrics:
   alternatives:
     - - file: /root/prometheus/prometheus.yml
@@ -114,32 +134,90 @@ alerts:
         - { open: 'http://swarm-manager:9090/targets' }
       unmet: fired
 
-clean:
+notify:
   alternatives:
-    - - docker service create --name clean --mode global-job --mount type=bind,source=/var/run/docker.sock,target=/var/run/docker.sock docker:cli docker system prune -af
-    - - docker service create -d --name clean --mode global --mount type=bind,source=/var/run/docker.sock,target=/var/run/docker.sock docker:cli docker image prune -af
-      - sleep 20; docker service rm clean; sleep 10
-      - docker service create --name clean --mode global-job --mount type=bind,source=/var/run/docker.sock,target=/var/run/docker.sock docker:cli docker image prune -af
+    # A plain name works too, and the files may be fixed after the deployment.
+    - - docker stack deploy -c monitor.yml -c notify.yml mon
+      - "echo 'alerting: {alertmanagers: [{static_configs: [{targets: [alertmanager:9093]}]}]}' >> prometheus/prometheus.yml"
+      - { file: /root/alertmanager/alertmanager.yml, from: notify/alertmanager.yml }
+      - docker service update -q --force mon_alertmanager
+      - docker service update -q --force mon_prometheus
+      - sleep 40
   nearMisses:
     - actions:
-        - docker service create --name clean --mode replicated-job --mount type=bind,source=/var/run/docker.sock,target=/var/run/docker.sock docker:cli docker image prune -af
-      unmet: { service: clean, completed: 3 }
+        - { file: /root/alertmanager/alertmanager.yml, from: notify/alertmanager.yml }
+        - docker stack deploy -c monitor.yml -c notify.yml mon
+        - docker service update -q --force mon_prometheus
+        - sleep 60
+      unmet: paged
     - actions:
-        - docker service create --name clean --mode global -d --restart-condition none --mount type=bind,source=/var/run/docker.sock,target=/var/run/docker.sock docker:cli docker image prune -af
-      unmet: { service: clean, mode: global-job }
-    - actions:
-        - docker service create --name clean --mode global-job --mount type=bind,source=/var/run/docker.sock,target=/var/run/docker.sock docker:cli
-      unmet: pruned
-    - actions:
-        - docker service create --name clean --mode global-job --mount type=bind,source=/var/run/docker.sock,target=/var/run/docker.sock docker:cli docker image prune -af --filter until=168h
-      unmet: pruned
+        - { file: /root/alertmanager/alertmanager.yml, from: notify/alertmanager.yml }
+        - { file: /root/prometheus/prometheus.yml, from: notify/prometheus.yml }
+        - sed -i s/192.168.99.102/localhost/ alertmanager/alertmanager.yml
+        - docker stack deploy -c monitor.yml -c notify.yml mon
+        - docker service update -q --force mon_prometheus
+        - sleep 90
+      unmet: paged
+  expects:
+    - at: start
+      run: sleep 5; curl -s swarm-worker1:8025
+      stdout: No messages
+    - run: curl -s 127.0.0.1:9093/api/v2/alerts | grep -o NodeDown | head -n 1
+      stdout: NodeDown
 
-on-your-own:
+absent:
   alternatives:
-    - - host: swarm-worker2
-        run: truncate -s 0 /var/lib/docker/containers/*/*-json.log
-      - docker service update -q --log-driver none audit
+    - - { file: /root/prometheus/rules.yml, from: absent/rules.yml }
+      - sed -i 's/absent(.*/up{job="swarm"} == 0/' prometheus/rules.yml
+      - docker service update -q --force mon_prometheus
+      - sh metrics.sh off; sleep 80; sh metrics.sh on; sleep 60
+  nearMisses:
+    # No data isn't zero.
+    - actions:
+        - { file: /root/prometheus/rules.yml, from: absent/rules.yml }
+        - sed -i 's/absent(.*/sum(swarm_manager_nodes) == 0/' prometheus/rules.yml
+        - docker service update -q --force mon_prometheus
+        - sh metrics.sh off; sleep 80; sh metrics.sh on; sleep 60
+      unmet: fires
+    # A misspelled metric is always absent.
+    - actions:
+        - { file: /root/prometheus/rules.yml, from: absent/rules.yml }
+        - sed -i 's/absent(.*/absent(swarm_nodes)/' prometheus/rules.yml
+        - docker service update -q --force mon_prometheus
+        - sh metrics.sh off; sleep 80; sh metrics.sh on; sleep 60
+      unmet: clears
+
+silent/no-match:
   nearMisses:
     - actions:
-        - docker service update -d --log-driver json-file --log-opt max-size=10m --log-opt max-file=3 audit
-      unmet: { host: swarm-worker2, disk-full: false }
+        - docker service update -q --force mon_alertmanager
+        - docker service update -q --force mon_prometheus
+        - sleep 60
+      unmet: paged
+  expects:
+    - at: start
+      run: docker exec $(docker ps -q -f name=mon_prometheus) promtool query instant http://localhost:9090 swarm_manager_nodes | grep -o 'state="down".* 1 '
+      stdout: down
+
+silent/wrong-port:
+  nearMisses:
+    - actions:
+        - sed -i s/9039/9093/ prometheus/prometheus.yml
+        - sleep 90
+      unmet: paged
+  expects:
+    - at: start
+      run: docker service logs --raw mon_prometheus 2>&1 | grep -oE 'Error sending alert|:9039' | sort -u
+      stdout: Error sending alert
+
+silent/muted:
+  nearMisses:
+    - actions:
+        - sed -i '/receiver:/s/nobody/on-call/' alertmanager/alertmanager.yml
+        - docker service update -q --force mon_prometheus
+        - sleep 60
+      unmet: paged
+  expects:
+    - at: start
+      run: docker exec $(docker ps -q -f name=mon_prometheus) wget -qO- tasks.alertmanager:9093/api/v2/alerts | grep -o '"receivers":[^]]*]'
+      stdout: nobody

@@ -214,7 +214,8 @@ export function scriptsOf(lesson: Lesson, plan: Plan): Script[] {
       branch.solve(varied);
       branch.inspect(varied, 'end');
       branch.showState(varied);
-      branches.push(branch.script(`${lesson.id}.${step.id}.${fault}`));
+      const script = branch.script(`${lesson.id}.${step.id}.${fault}`);
+      branches.push({ ...script, mesh: script.mesh && !plan.faultsWithoutMesh });
     }
     for (const [name, output] of Object.entries(step.outputs ?? {})) {
       if (isHarmless(output) || omissionOf(plan, step.id, lineOf(output.run))) continue;

@@ -75,14 +75,19 @@ test('a link leads to its step, and keeps a saved lab that has been there', asyn
 });
 
 test('a preparation that lets a long time pass keeps the learner’s cluster', { tags: 'full' }, async () => {
-  const lesson = lessonNamed('watching');
-  const [before, last] = lesson.steps.slice(-2);
+  const watching = lessonNamed('watching');
+  const [full, before, next] = watching.steps;
+  const last = {
+    ...next!,
+    setup: ['docker service create -d --name audit -e MEGABYTES=20 demo/chatty:1', 'sleep 480'],
+  };
+  const lesson = { ...watching, steps: [full!, before!, last] };
   const page = new Page(lesson, before!.id);
   await page.reaches(before!.id);
   await page.types(`${before!.solution[0] as string} > /dev/null; echo done$((1+1))`, 'done2');
   await eventually(() => expect(page.runner.results?.met).toBe(true));
   page.runner.next();
-  await page.reaches(last!.id);
+  await page.reaches(last.id);
   expect(page.runner.rebuild.value).toBeUndefined();
   expect(page.printed()).toContain('done2');
 });
@@ -143,7 +148,7 @@ test('the speed returns to normal when the step changes', async () => {
 
 test('the next step keeps the cluster only if the step was solved in this run', async () => {
   const lesson = lessonNamed('watching');
-  const [before, last] = lesson.steps.slice(-2);
+  const [before, last] = lesson.steps.slice(1);
   const page = new Page(lesson, before!.id);
   page.runner.progress.recordStep(before!.id, 'solved');
   await page.reaches(before!.id);
