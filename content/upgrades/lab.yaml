@@ -39,6 +39,7 @@ steps:
 
   disaster:
     diagram: swarm
+    own: true
     setup:
       # The learner's archive may have other paths than the text's, which is unpacked in /var/lib/docker. Repack it.
       - host: swarm-worker1

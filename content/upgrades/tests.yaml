@@ -51,6 +51,8 @@ disaster:
       run: scp swarm-worker1:/backup/swarm.tgz .; systemctl stop docker docker.socket; tar -C /var/lib/docker -xzf swarm.tgz; systemctl start docker; docker node ls
       stderr: The swarm does not have a leader.
       exit: 1
+    - run: docker node ls; docker secret ls
+      stdout: key
 
 roll:
   alternatives:
