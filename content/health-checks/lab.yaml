@@ -1,7 +1,19 @@
 # yaml-language-server: $schema=../../public/schemas/lesson.json
 number: 9
-minutes: 15
+minutes: 19
 highlights: [--health-cmd]
+
+revisions:
+  - [too-early, add-check, safe-release, falls-ill, on-your-own]
+
+removed:
+  on-your-own:
+    title: { en: Give the shop a health check, ko: 헬스 체크 직접 추가하기 }
+    checks:
+      - { service: shop, health-check: /health }
+      - { tasks: shop, healthy: 2 }
+      - { service: shop, running: 2 }
+    replacedBy: restless
 
 steps:
   too-early:
@@ -34,7 +46,7 @@ steps:
         - { service: slow, health-check: true, running: all }
         - { tasks: slow, healthy: 1 }
     solution:
-      - docker service update --health-cmd 'wget -qO- http://localhost/ || exit 1' --health-interval 2s --health-start-period 15s slow
+      - docker service update --health-cmd 'wget -qO- http://localhost:80/ || exit 1' --health-interval 2s --health-start-period 15s slow
       - host: '@slow'
         run: docker ps
     outputs:
@@ -97,31 +109,43 @@ steps:
         columns: [NAME, CURRENT STATE, ERROR]
       cause:
         host: '@before:web'
-        run: docker events --since 1m --until 0s --filter event=health_status
-        keep: ': unhealthy'
-        mark: unhealthy
+        run: docker inspect $(docker ps -aq -f name=web) | grep Output | sort -u
+        mark: '500'
 
-  on-your-own:
-    diagram: replicas
+  restless:
+    diagram: history
     focus: shop
     own: true
-    variants:
-      - { shop: store, 2: 3, two: three, both: all three }
-      - { shop: forum, 2: 4, two: four, both: all four }
+    diagnosis: true
     setup:
       - visitors: off
-      - docker service create -d --name shop --replicas 2 demo/web:1.0
-      - until: { service: shop, running: 2 }
+      - docker service ls -q | xargs -r docker service rm; sleep 3
     checks:
-      - { service: shop, health-check: /health }
-      - { tasks: shop, healthy: 2 }
       - { service: shop, running: 2 }
-    conditions:
-      guarded:
-        - { service: shop, health-check: /health, running: 2 }
-        - { tasks: shop, healthy: 2 }
-    solution:
-      - docker service update --health-cmd 'wget -qO- http://localhost/health || exit 1' --health-interval 2s shop
+      - { id: guarded, service: shop, health-check: /health }
+      - { service: shop, repository: demo/shop, quiet: true }
+    faults:
+      no-curl:
+        setup:
+          - docker service create -d --name shop --replicas 2 --health-cmd 'curl -f http://localhost/health || exit 1' --health-interval 2s --health-start-period 15s demo/shop:1.1
+          - sleep 30
+        solution:
+          - docker service update --health-cmd 'wget -qO- http://localhost/health || exit 1' shop
+      impatient:
+        setup:
+          - docker service create -d --name shop --replicas 2 --health-cmd 'wget -qO- http://localhost/health || exit 1' --health-interval 1s --health-retries 2 demo/shop:1.1
+          - sleep 20
+        solution:
+          - docker service update --health-start-period 15s shop
+      really-sick:
+        setup:
+          - docker service create -d --name shop --replicas 2 --health-cmd 'wget -qO- http://localhost/health || exit 1' --health-interval 2s --health-start-period 15s demo/shop:1.1
+          - until: { service: shop, running: 2 }
+          - docker service update -d --image demo/shop:2.0 shop
+          - until: { service: shop, update: paused }
+          - sleep 10
+        solution:
+          - docker service rollback shop
 
 experiments:
   fast-release:

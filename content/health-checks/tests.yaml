@@ -127,28 +127,55 @@ falls-ill:
         1
     - at: start
       host: '@web'
-      run: c=$(docker ps -q -f name=web); docker exec $c touch /tmp/sick; sleep 7; docker inspect -f '{{.State.Health.Status}} {{.State.ExitCode}}' $c; docker events --since 10s --until 0s --filter event=health_status --format '{{.Action}}'
+      run: c=$(docker ps -q -f name=web); docker exec $c touch /tmp/sick; sleep 7; docker inspect -f '{{.State.Health.Status}} {{.State.ExitCode}}' $c
       stdout: |
         unhealthy 0
-        health_status: unhealthy
     - at: start
       run: docker service create -d --name deaf --health-cmd false --health-interval 1s --health-retries 1 alpine sleep 1000 >/dev/null; sleep 20; docker service ps --no-trunc deaf
       stdout: 'non-zero exit (137): dockerexec: unhealthy container'
 
-on-your-own:
+restless/no-curl:
   alternatives:
-    - - docker service update -d --health-cmd 'wget -q -O /dev/null http://127.0.0.1:80/health' --health-interval 5s shop
+    - - docker service update -d --health-cmd 'wget -q -O /dev/null http://127.0.0.1:80/health' shop
   nearMisses:
     - actions:
-        - docker service update --health-cmd true --health-interval 2s shop
-      unmet: { service: shop, health-check: /health }
-      message:
-        en: shop has no working health check that tests its server yet.
-        ko: shop의 서버가 응답하는지 확인하는 헬스 체크가 아직 없어요.
-    # This server answers any path with its front page, even when it is unhealthy.
+        - docker service update -d --no-healthcheck shop
+      unmet: guarded
     - actions:
-        - docker service update --health-cmd 'wget -qO- http://localhost/status || exit 1' --health-interval 2s shop
-      unmet: { service: shop, health-check: /health }
-      message:
-        en: shop's health check doesn't request /health.
-        ko: shop의 헬스 체크가 /health 경로를 확인하지 않아요.
+        - docker service update -d --health-cmd true shop
+      unmet: guarded
+    - actions:
+        - docker service update -d --health-start-period 1m shop
+      unmet: { service: shop, running: 2 }
+  expects:
+    - at: start
+      run: for h in swarm-manager swarm-worker1 swarm-worker2; do ssh $h 'docker ps -aq -f name=shop | xargs -r docker inspect'; done | grep -m 1 -o 'curl..not found'
+      stdout: 'curl: not found'
+
+restless/impatient:
+  alternatives:
+    - - docker service update -d --health-interval 5s --health-retries 3 shop
+  nearMisses:
+    - actions:
+        - docker service update -d --image demo/web:1.1 shop
+      unmet: { service: shop, repository: demo/shop }
+  expects:
+    - at: start
+      run: for h in swarm-manager swarm-worker1 swarm-worker2; do ssh $h 'docker ps -aq -f name=shop | xargs -r docker inspect'; done | grep -m 1 -o 'Connection refused'
+      stdout: 'Connection refused'
+
+restless/really-sick:
+  alternatives:
+    - - docker service update -d --image demo/shop:1.1 shop
+  nearMisses:
+    # The check was right, and silencing it lets the broken version reach the customers.
+    - actions:
+        - docker service update -d --no-healthcheck shop
+      unmet: guarded
+    - actions:
+        - docker service update -d --health-cmd 'wget -qO- http://localhost/health || true' shop
+      unmet: guarded
+  expects:
+    - at: start
+      run: for h in swarm-manager swarm-worker1 swarm-worker2; do ssh $h 'docker ps -aq -f name=shop | xargs -r docker inspect'; done | grep -m 1 -o '500 Internal Server Error'
+      stdout: '500 Internal Server Error'
