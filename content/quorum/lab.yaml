@@ -1,8 +1,20 @@
 # yaml-language-server: $schema=../../public/schemas/lesson.json
 number: 20
-minutes: 22
+minutes: 24
 highlights: [--force-new-cluster]
 hosts: [swarm-manager, swarm-manager2, swarm-manager3, swarm-worker1]
+
+revisions:
+  - [three, leader-dies, no-quorum, back, two-are-worse, rebuild, on-your-own]
+
+removed:
+  on-your-own:
+    title: { en: Swap a manager safely, ko: 매니저 안전하게 교체하기 }
+    checks:
+      - { node: swarm-worker1, role: manager }
+      - { node: swarm-manager3, role: worker }
+      - never: { swarm: { managers: < 3, promoted: < 3 } }
+    replacedBy: no-deploys
 
 setup:
   - docker node demote swarm-manager2 swarm-manager3; sleep 30
@@ -13,9 +25,9 @@ steps:
   three:
     diagram: managers
     checks:
-      - { node: swarm-manager2, role: manager }
-      - { node: swarm-manager3, role: manager }
-      - { swarm: { managers: 3 } }
+      - { node: swarm-manager2, role: manager, quiet: true }
+      - { node: swarm-manager3, role: manager, quiet: true }
+      - { id: enough, swarm: { managers: 3 } }
     outputs:
       listed:
         run: docker node ls
@@ -141,30 +153,74 @@ steps:
         run: docker node ls
         mark: Leader|Reachable
 
-  on-your-own:
+  no-deploys:
     diagram: managers
     own: true
-    variants:
-      - { swarm-manager3: swarm-manager, swarm-manager: swarm-manager3 }
+    diagnosis: true
     # The previous step accepts any three managers.
     setup:
-      - host: swarm-manager2
-        run: docker node promote swarm-manager swarm-manager3
+      - docker node promote swarm-manager2 swarm-manager3
       - until: { swarm: { managers: '>= 3' } }
-      - host: swarm-manager2
-        run: docker node demote swarm-worker1
+      - docker node demote swarm-worker1
       - until: { all: [{ node: swarm-worker1, role: worker }, { swarm: { managers: 3 } }] }
+      - sleep 10
     checks:
-      - { node: swarm-worker1, role: manager }
-      - { node: swarm-manager3, role: worker }
-      - id: fewer-than-three
-        never: { swarm: { managers: < 3, promoted: < 3 } }
-    solution:
-      - host: swarm-manager2
-        run: docker node promote swarm-worker1
-      - until: { swarm: { managers: 4 } }
-      - host: swarm-manager2
-        run: docker node demote swarm-manager3
+      - { id: whole, swarm: { managers: 3, ready: 4 }, confirmed: true }
+      - { node: swarm-manager2, listed: 1, role: manager, quiet: true }
+      - { node: swarm-manager3, listed: 1, role: manager, quiet: true }
+      - { node: swarm-manager, listed: 1, role: manager, quiet: true }
+      - { service: web, quiet: true }
+      # Each fault notes the managers that it leaves with their state. One that joins again gets another ID.
+      - id: gentle
+        host: swarm-manager2
+        run: docker node inspect $(cat /var/tmp/.managers)
+        quiet: true
+    faults:
+      both-off:
+        setup:
+          - host: swarm-manager2
+            run: docker node inspect -f '{{.ID}}' swarm-manager swarm-manager2 swarm-manager3 > /var/tmp/.managers
+          - host: swarm-manager3
+            run: systemctl stop docker docker.socket
+          - { power: off, host: swarm-manager }
+          - { host: swarm-manager2, run: sleep 30 }
+        solution:
+          - host: swarm-manager3
+            run: systemctl start docker
+          - { power: on, host: swarm-manager }
+          - { host: swarm-manager2, run: sleep 30 }
+      both-wiped:
+        setup:
+          - host: swarm-manager2
+            run: docker node inspect -f '{{.ID}}' swarm-manager > /var/tmp/.managers
+          - { host: swarm-manager3, run: docker swarm leave --force }
+          - { host: swarm-manager2, run: docker swarm leave --force }
+          - sleep 30
+        solution:
+          - docker swarm init --force-new-cluster --advertise-addr 192.168.99.101
+          - sleep 5
+          - docker node rm --force swarm-manager2 swarm-manager3
+          - host: swarm-manager2
+            run: docker swarm join --token {manager-token} 192.168.99.101:2377
+          - host: swarm-manager3
+            run: docker swarm join --token {manager-token} 192.168.99.101:2377
+      one-of-each:
+        setup:
+          - host: swarm-manager2
+            run: docker node inspect -f '{{.ID}}' swarm-manager swarm-manager2 > /var/tmp/.managers
+          - { host: swarm-manager3, run: docker swarm leave --force }
+          - host: swarm-manager2
+            run: systemctl stop docker docker.socket
+          - sleep 30
+        solution:
+          - host: swarm-manager2
+            run: systemctl start docker
+          - sleep 30
+          - docker node demote swarm-manager3
+          - sleep 5
+          - docker node rm --force swarm-manager3
+          - host: swarm-manager3
+            run: docker swarm join --token {manager-token} 192.168.99.101:2377
 
 experiments:
   how-many:

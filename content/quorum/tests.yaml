@@ -12,16 +12,13 @@ three:
       unmet: { node: swarm-manager2, role: manager }
     - actions:
         - docker node promote swarm-manager2
-      unmet: { swarm: { managers: 3 } }
-      message:
-        en: The swarm has 2 managers, but it should have 3.
-        ko: 매니저가 2대예요. 3대여야 해요.
+      unmet: enough
+    - actions:
+        - docker node promote swarm-manager2 swarm-manager3 swarm-worker1
+      unmet: enough
     - actions:
         - docker node update --label-add role=manager swarm-manager2
-      unmet: { swarm: { managers: 3 } }
-      message:
-        en: The swarm has 1 manager, but it should have 3.
-        ko: 매니저가 1대예요. 3대여야 해요.
+      unmet: enough
   expects:
     - run: docker node ls --format '{{.Hostname}} {{.ManagerStatus}}'
       stdout: |
@@ -225,14 +222,27 @@ rebuild:
       stdout: |
         2
 
-on-your-own:
+no-deploys/both-off:
+  nearMisses:
+    # A quorum, but nothing to spare.
+    - actions:
+        - { host: swarm-manager3, run: systemctl start docker }
+      unmet: whole
+
+no-deploys/both-wiped:
+  expects:
+    - at: start
+      host: swarm-manager2
+      run: 'docker info 2>/dev/null | grep Swarm:'
+      stdout: 'Swarm: inactive'
+
+no-deploys/one-of-each:
   nearMisses:
     - actions:
+        - docker swarm init --force-new-cluster --advertise-addr 192.168.99.101
+        - sleep 5; docker node rm --force swarm-manager2 swarm-manager3
         - host: swarm-manager2
-          run: docker node demote swarm-manager3
-        - sleep 5
-        - host: swarm-manager2
-          run: docker node promote swarm-worker1
-      unmet: fewer-than-three
-  alternatives:
-    - - { host: 'swarm-manager2', run: 'docker node promote swarm-worker1 && docker node demote swarm-manager3' }
+          run: systemctl start docker; sleep 5; docker swarm leave --force; docker swarm join --token {manager-token} 192.168.99.101:2377
+        - host: swarm-manager3
+          run: docker swarm join --token {manager-token} 192.168.99.101:2377
+      unmet: gentle
