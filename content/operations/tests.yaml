@@ -80,80 +80,49 @@ why:
       stdout: |
         "no suitable node (scheduling constraints not satisfied on 2 nodes; 1 node not available for new tasks)"
 
-history:
-  alternatives:
-    - - docker swarm update --task-history-limit=2
-    - - docker swarm update --task-history-limit 2 --cert-expiry 720h
+locked:
   nearMisses:
     - actions:
-        - docker swarm update --task-history-limit 3
-      unmet: { swarm: { task-history-limit: 2 } }
-      message:
-        en: The task history limit is 3, but it should be 2.
-        ko: 태스크 기록 한도는 지금 3이에요. 2여야 해요.
-    - actions:
-        - docker container prune -f
-      unmet: { swarm: { task-history-limit: 2 } }
-      message:
-        en: The task history limit is 5, but it should be 2.
-        ko: 태스크 기록 한도는 지금 5예요. 2여야 해요.
-  expects:
-    - run: docker info --format '{{.Swarm.Cluster.Spec.Orchestration.TaskHistoryRetentionLimit}}'
-      stdout: |
-        2
-    - run: for i in 1 2 3; do docker service update -q --force agent >/dev/null; done; sleep 5; docker service ps -q agent | wc -l
-      stdout: |
-        6
-    - at: start
-      run: n() { docker service ps -q agent | wc -l; }; for i in 1 2; do docker service update -q --force agent >/dev/null; done; n; docker swarm update --task-history-limit 2; sleep 5; n
-      stdout: |
-        9
-        Swarm updated.
-        9
-
-autolock:
-  alternatives:
-    - - docker swarm update --autolock=true | grep -o 'SWMKEY-.*' > /tmp/key
-      - service docker restart
-      - sleep 3
-      - docker swarm unlock < /tmp/key
-    - - docker swarm update --autolock
-      - docker swarm unlock-key -q > key
-      - { engine: stop, host: swarm-manager }
-      - sleep 5
-      - { engine: start, host: swarm-manager }
-      - until: { host: swarm-manager, engine: locked }
-      - docker swarm unlock < key
-  nearMisses:
-    - actions:
-        - docker swarm update --autolock=true
-      unmet: swarm-manager-locked
-      message:
-        en: "`swarm-manager` hasn't been locked yet."
-        ko: '`swarm-manager`가 아직 잠긴 적이 없어요.'
-    - actions:
-        - docker swarm update --autolock=true
-        - systemctl restart docker
-        - sleep 2
         - echo SWMKEY-1-AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA | docker swarm unlock
       unmet: { swarm: { leader: true } }
-      message:
-        en: The swarm has no leader right now.
-        ko: 지금은 스웜에 리더가 없어요.
+    - actions:
+        - docker swarm leave --force; docker swarm init --advertise-addr 192.168.99.101
+      unmet: { service: web }
   expects:
     - at: start
-      run: docker swarm update --autolock=true >/dev/null; systemctl restart docker; sleep 2; docker node ls
+      run: docker node ls
       stderr: Swarm is encrypted and needs to be unlocked before it can be used. Please use "docker swarm unlock" to unlock it.
       exit: 1
-    - at: start
-      run: docker swarm update --autolock=true >/dev/null; systemctl restart docker; sleep 30; docker ps -q | wc -l
-      stdout: |
-        0
-    - host: swarm-worker1
-      run: curl -s -o /dev/null -w '%{http_code}\n' 127.0.0.1
-      stdout: |
-        200
 
-on-your-own:
+no-mail/scaled-away:
+  nearMisses:
+    - actions:
+        - docker service update --force mail
+      unmet: sends
+  expects:
+    - at: start
+      run: docker service logs --raw mail 2>&1 | grep -m 1 'bad address'
+      stdout: bad address 'relay'
+
+no-mail/bad-image:
   alternatives:
-    - - docker service update --constraint-rm node.labels.zone==b mail
+    - - docker service update --image alpine mail
+  expects:
+    - at: start
+      run: docker events --since 5m --until 0s --filter type=service | grep -o 'image.old=alpine:latest' | head -n 1
+      stdout: image.old=alpine:latest
+    - at: start
+      run: docker service ps --format '{{.CurrentState}}' mail | grep -o -m 1 Rejected
+      stdout: Rejected
+
+no-mail/old-name:
+  nearMisses:
+    - actions:
+        - docker service scale relay=3
+      unmet: sends
+  expects:
+    - at: start
+      run: docker service logs --raw mail 2>&1 | grep -m 1 'bad address'
+      stdout: bad address 'smtp'
+    - run: sleep 10; docker service logs --raw mail 2>&1 | grep -x -m 1 sent
+      stdout: sent

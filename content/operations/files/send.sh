@@ -1,0 +1,1 @@
+wget -qO /dev/null "http://$RELAY/" && echo sent
