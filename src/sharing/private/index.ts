@@ -1,5 +1,6 @@
 import type { Script, ScriptMoment } from '../../lab/index.ts';
 import { swarmKeysOf } from '../../lab/rules/swarm-keys.ts';
+import { commandToSave } from '../../lessons/model/file-command.ts';
 import { namesInTwin, passagesIn, stringsIn, type Passage, type Place } from './passages.ts';
 import { PublicWords } from './public-words.ts';
 import { isProse, linesIn, valuesIn } from './values.ts';
@@ -16,6 +17,9 @@ export interface OwnValue extends Place {
   /** In a lab, the number of script lines before it. Undefined if it's there from the start. */
   readonly lineCount: number | undefined;
 }
+
+/** What the Save button of a lesson types around a file. */
+const saving = commandToSave({ path: 'file', content: '' });
 
 const longestContext = 40;
 /** How many wrong keys people type before they notice. */
@@ -92,7 +96,7 @@ export function ownValuesInLab(script: Script, lesson?: object, beside: readonly
   const added = script.lines.flatMap(({ input }) => (input.type === 'host.add' ? input.host : []));
   const names = [...stringsIn(topology), ...added, ...(twin ? namesInTwin(twin) : [])];
   const keys = swarmKeysOf(seed, [...topology.hosts.map(({ name }) => name), ...added]);
-  return ownValues([...passagesIn(script), ...beside], [lesson, setUp, own, keys], names);
+  return ownValues([...passagesIn(script), ...beside], [lesson, setUp, own, keys, saving], names);
 }
 
 /** The lab as it was before the first of these values; undefined if one of them is there from the start. */
