@@ -12,7 +12,7 @@ import { Prose } from '../../../../src/ui/lesson/text/Prose.tsx';
 
 /** Those with `arm64v8` among their architectures in github.com/docker-library/official-images. */
 const builtForArm = new Set(
-  'httpd:2.4 mysql:8.4 nginx:1.25 nginx:1.27 nginx:alpine nginx:latest postgres:15-alpine postgres:16 redis:7 redis:alpine redis:latest registry:2 registry:2.6 ubuntu:14.04'.split(
+  'alpine:latest httpd:2.4 mysql:8.4 nginx:1.25 nginx:1.27 nginx:alpine nginx:latest postgres:15-alpine postgres:16 redis:7 redis:alpine redis:latest registry:2 registry:2.6 ubuntu:14.04'.split(
     ' ',
   ),
 );
