@@ -1,8 +1,15 @@
-import type { Plan } from '../model/plan.ts';
+import type { Part, Plan } from '../model/plan.ts';
 import type { Course } from '../model/schedule.ts';
 import { corePlan, corePlanId } from './core-plan.ts';
 import { discussions } from './discussions.ts';
 import { lunch, rest, welcome, why, wrapUp } from './parts.ts';
+
+/** Without the last steps, of which one needs the lesson on health checks. */
+const firstStack: Part = {
+  lesson: 'stacks',
+  steps: ['deploy', 'edit', 'drift', 'compose-keys', 'release'],
+  who: 'everybody',
+};
 
 const fixedPlans: readonly Plan[] = [
   {
@@ -44,7 +51,7 @@ const fixedPlans: readonly Plan[] = [
         },
         { ...rest, minutes: 10 },
         { lesson: 'rolling-updates', who: 'everybody' },
-        { lesson: 'stacks', who: 'everybody' },
+        firstStack,
         { talk: wrapUp, minutes: 5, asks: [discussions.repairs] },
       ],
     ],
@@ -74,7 +81,7 @@ const fixedPlans: readonly Plan[] = [
         rest,
         { lesson: 'rolling-updates', who: 'everybody' },
         { lesson: 'failed-updates', steps: ['paused', 'rollback'], who: 'everybody', late: 'all' },
-        { lesson: 'stacks', who: 'everybody' },
+        firstStack,
         { talk: wrapUp, minutes: 10, asks: [discussions.staying, discussions.repairs] },
       ],
     ],
@@ -94,20 +101,19 @@ const fixedPlans: readonly Plan[] = [
         rest,
         { lesson: 'self-healing', who: 'pairs' },
         { lesson: 'node-failure', who: 'pairs' },
-        { lesson: 'rebalancing', who: 'pairs' },
+        { lesson: 'rebalancing', who: 'shown' },
         lunch,
         { lesson: 'rolling-updates', who: 'everybody' },
-        { lesson: 'failed-updates', who: 'everybody', late: ['canary', 'continue'] },
-        { challenge: 'half-and-half', who: 'pairs', late: 'all' },
+        { lesson: 'failed-updates', who: 'everybody', late: ['canary', 'continue'], fast: 'half-and-half' },
         rest,
         { lesson: 'health-checks', who: 'everybody' },
-        { lesson: 'stacks', who: 'everybody' },
+        { lesson: 'stacks', who: 'everybody', late: ['monday'] },
         { talk: wrapUp, minutes: 10, asks: [discussions.staying, discussions.repairs] },
       ],
       [
         welcome(5),
         { lesson: 'secrets', who: 'everybody' },
-        { lesson: 'volumes', who: 'everybody', late: ['bind', 'on-your-own'] },
+        { lesson: 'volumes', who: 'everybody', late: ['bind', 'no-sales'] },
         { lesson: 'ingress', who: 'everybody' },
         rest,
         { lesson: 'overlay-networks', who: 'everybody' },
@@ -115,7 +121,7 @@ const fixedPlans: readonly Plan[] = [
         lunch,
         { lesson: 'placement', who: 'everybody', late: ['max', 'reserve'] },
         { lesson: 'quorum', who: 'pairs' },
-        rest,
+        { ...rest, minutes: 10 },
         { lesson: 'voting-app', who: 'teams' },
         { talk: wrapUp, minutes: 5, asks: [discussions.token, discussions.atNight] },
       ],

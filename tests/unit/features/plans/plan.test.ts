@@ -70,7 +70,9 @@ test('the minutes of a part follow from its lesson, its steps and who works', ()
 });
 
 test('half a day includes stacks', () => {
-  expect(plans.find(({ id }) => id === 'half-day')!.days[0]).toContainEqual({ lesson: 'stacks', who: 'everybody' });
+  expect(plans.find(({ id }) => id === 'half-day')!.days[0]).toContainEqual(
+    expect.objectContaining({ lesson: 'stacks', who: 'everybody' }),
+  );
 });
 
 test("the core route's plan has its lessons, and grows with their minutes", () => {
