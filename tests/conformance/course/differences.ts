@@ -112,11 +112,20 @@ export const differences: Readonly<Record<string, readonly Difference[]>> = {
   'failed-updates': [{ steps: ['paused', 'rollback-twice'], matching: listings, reason: crashLoop }],
   'health-checks': [
     {
-      steps: ['falls-ill'],
-      matching: /docker events/,
+      steps: ['restless'],
+      matching: /^\$ docker service update --health-cmd/,
       reason: {
-        en: 'The real node also reported two containers turning healthy. Which events a node has in the last minute depends on timing, and on where Swarm puts the tasks.',
-        ko: '실제 노드에서는 컨테이너 2개가 healthy가 된 이벤트도 나왔어요. 최근 1분 동안 한 노드에 어떤 이벤트가 남는지는 타이밍과 태스크의 위치에 따라 달라요.',
+        en: 'The real client returned while the second replica was still starting. That one became healthy a few seconds later.',
+        ko: '실제 클라이언트는 두 번째 레플리카가 아직 시작하는 중에 끝났어요. 그 레플리카도 몇 초 뒤에 정상으로 떴어요.',
+      },
+    },
+    {
+      steps: ['restless'],
+      matching: /^\$ docker service update --health-start-period/,
+      outcome: true,
+      reason: {
+        en: 'The tasks were failing all the time, and on the real swarm one ended just as the update began, so the client reported a pause. Both replicas still became healthy.',
+        ko: '태스크가 계속 실패하던 중이라, 실제 스웜에서는 업데이트가 시작되자마자 하나가 끝나서 클라이언트가 일시 중지됐다고 알렸어요. 그래도 레플리카 2개는 모두 정상으로 떴어요.',
       },
     },
     {
@@ -125,6 +134,16 @@ export const differences: Readonly<Record<string, readonly Difference[]>> = {
       reason: {
         en: 'The history of the rolled-back release differs in one stopped task, which has the old image on the real swarm and the broken one in the emulator.',
         ko: '롤백된 배포의 이력에서 종료된 태스크 하나가 달라요. 실제 스웜에서는 이전 이미지이고, 에뮬레이터에서는 문제가 있는 이미지예요.',
+      },
+    },
+  ],
+  stacks: [
+    {
+      steps: ['release'],
+      matching: /^\$ docker stack ps shop$/,
+      reason: {
+        en: 'The list was printed in the middle of the update, so how far a slot had got depends on the exact moment.',
+        ko: '업데이트 도중에 조회한 목록이라, 슬롯의 교체가 어디까지 진행됐는지는 조회한 순간에 따라 달라요.',
       },
     },
   ],
@@ -172,18 +191,44 @@ export const differences: Readonly<Record<string, readonly Difference[]>> = {
       },
     },
   ],
-  'stack-data': [
+  placement: [{ steps: ['spread'], matching: /docker service ps .*wide/, reason: otherNodes }],
+  jobs: [
     {
-      steps: ['deploy', 'remove'],
-      matching: /docker volume ls -q\); done$/,
+      steps: ['schedule'],
+      matching: /docker service scale db=0; sleep/,
       reason: {
-        en: 'The volume was on the other worker: a real swarm leaves the choice among equally loaded nodes to chance.',
-        ko: '볼륨이 다른 워커에 생겼어요. 실제 스웜은 조건이 같은 노드 중 하나를 무작위로 고르거든요.',
+        en: 'The real client printed fewer lines of its countdown while it waited for the service to settle.',
+        ko: '서비스가 안정되기를 기다리는 동안 실제 클라이언트가 출력한 카운트다운 줄이 더 적었어요.',
       },
     },
   ],
-  placement: [{ steps: ['spread'], matching: /docker service ps .*wide/, reason: otherNodes }],
+  quorum: [
+    {
+      steps: ['rebuild'],
+      matching: /docker info/,
+      reason: {
+        en: "The recorder's kernel has no cpuset support, so `docker info` also printed a warning about that.",
+        ko: '기록용 커널이 cpuset을 지원하지 않아서 `docker info`가 경고를 하나 더 출력했어요.',
+      },
+    },
+    {
+      steps: ['', 'no-deploys'],
+      matching: /docker node (demote|promote) swarm-manager2 swarm-manager3/,
+      reason: {
+        en: 'The set-up demotes two managers right after they have joined. The real swarm refused the second, so that one needed no promotion later.',
+        ko: '준비 과정에서 막 참가한 매니저 2대를 강등하는데, 실제 스웜은 두 번째 강등을 거부했어요. 그래서 그 노드는 나중에 승격할 필요가 없었어요.',
+      },
+    },
+  ],
   operations: [
+    {
+      steps: ['logs', 'locked'],
+      matching: /docker service (ps web$|ls)/,
+      reason: {
+        en: "The recorder's hosts are slow to start containers, so a replacement task was still starting when the list was printed.",
+        ko: '기록용 호스트는 컨테이너를 띄우는 데 오래 걸려서, 목록을 조회했을 때 교체된 태스크가 아직 시작하는 중이었어요.',
+      },
+    },
     {
       steps: ['logs'],
       matching: /service logs --tail/,
@@ -331,17 +376,13 @@ export const differences: Readonly<Record<string, readonly Difference[]>> = {
         ko: '실제 Prometheus는 첫 수집까지 최대 20초를 기다려서 대상 하나가 아직 나오지 않았어요. 에뮬레이터는 바로 수집해요.',
       },
     },
+    { steps: ['clean'], matching: /docker system df$|grep reclaimed$/, reason: otherImages },
     {
-      steps: ['clean'],
-      matching: /docker system df$/,
-      reason: otherImages,
-    },
-    {
-      steps: ['clean'],
-      matching: /grep reclaimed$/,
+      steps: ['notify', 'silent'],
+      matching: /^\$ docker stack deploy/,
       reason: {
-        en: "swarm-worker2 had only just come back and wasn't sending logs yet, so its line was missing.",
-        ko: 'swarm-worker2가 막 돌아와서 아직 로그를 보내지 않았기 때문에, 그 노드의 줄이 빠졌어요.',
+        en: "Docker goes through a stack's services in an order that varies from run to run.",
+        ko: 'Docker가 스택의 서비스를 처리하는 순서는 실행할 때마다 달라요.',
       },
     },
   ],

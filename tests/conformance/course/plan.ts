@@ -27,6 +27,8 @@ export interface Plan {
   independentSteps?: true;
   /** A step with faults doesn't need the ones before it, so the scenario for one fault starts there. */
   independentFaults?: true;
+  /** Those scenarios need neither virtual IPs nor the routing mesh, although the rest of the lesson does. */
+  faultsWithoutMesh?: true;
   omit?: readonly Omission[];
   replace?: Replacement;
   /** By step: how the recorded swarm differs from the one that the lesson describes. */
@@ -80,11 +82,11 @@ export const plans: Readonly<Record<string, Plan>> = {
   rebalancing: {},
   'rolling-updates': { mesh: true },
   'failed-updates': { independentFaults: true },
-  'health-checks': { mesh: true },
-  stacks: {},
+  'health-checks': { mesh: true, independentFaults: true, faultsWithoutMesh: true },
+  stacks: { independentFaults: true },
   secrets: { independentFaults: true },
-  configs: { mesh: true },
-  volumes: {},
+  configs: { independentFaults: true },
+  volumes: { independentFaults: true },
   ingress: {
     mesh: true,
     independentFaults: true,
@@ -100,13 +102,26 @@ export const plans: Readonly<Record<string, Plan>> = {
   },
   'overlay-networks': { mesh: true, independentFaults: true },
   'service-discovery': { mesh: true, independentFaults: true },
-  nodes: {},
-  placement: { caveats: { role: standIn('Portainer') } },
-  'stack-data': { mesh: true },
-  jobs: {},
-  quorum: { mesh: true },
+  nodes: { independentFaults: true },
+  placement: { independentFaults: true, caveats: { role: standIn('Portainer') } },
+  'stack-data': {
+    independentFaults: true,
+    omit: [
+      {
+        matching: /\bcurl\b/,
+        reason: {
+          en: 'It was recorded without the routing mesh, so the page was read inside its container instead of being requested.',
+          ko: '라우팅 메시 없이 기록해서, 페이지를 요청하는 대신 컨테이너 안에서 파일을 읽어 확인했어요.',
+        },
+      },
+    ],
+  },
+  jobs: { independentFaults: true },
+  quorum: { mesh: true, independentFaults: true, faultsWithoutMesh: true },
   operations: {
     mesh: true,
+    independentFaults: true,
+    faultsWithoutMesh: true,
     omit: [
       {
         matching: /^sleep 240$/,
@@ -134,8 +149,10 @@ export const plans: Readonly<Record<string, Plan>> = {
   },
   watching: {
     mesh: true,
+    independentFaults: true,
+    faultsWithoutMesh: true,
     omit: [
-      { steps: ['full', 'on-your-own'], reason: fullDisk },
+      { steps: ['full'], reason: fullDisk },
       { matching: /demo\/chatty|^service\.running\(api,=|^sleep 480$/, reason: fullDisk },
     ],
   },
