@@ -40,6 +40,7 @@ steps:
   disaster:
     diagram: swarm
     own: true
+    review: false # It restores the archive of the step before, so a second attempt would be the same.
     setup:
       # The learner's archive may have other paths than the text's, which is unpacked in /var/lib/docker. Repack it.
       - host: swarm-worker1

@@ -8,7 +8,7 @@ const goalLimit = { ko: 80, en: 120 } as const;
 
 /** The problems of a lesson's definition, one line each; empty when it is valid. */
 export function validateLesson(lesson: Lesson): string[] {
-  const longest = lesson.capstone || lesson.project ? 120 : 35;
+  const longest = lesson.project ? 120 : lesson.capstone ? 45 : 35;
   return [
     ...idProblems('lesson', lesson.id),
     ...textProblems(`${lesson.id} title`, lesson.title),

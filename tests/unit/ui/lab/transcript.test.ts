@@ -68,8 +68,8 @@ it.each([
   }
   expect(transcript.commands.value).toEqual([
     { id: 1, idInLab: 0, host: 'a', command: opener, output: '' },
-    { id: 2, idInLab: 1, host: 'a', ranOn, command: 'cat 1', output: '# a comment' },
-    { id: 3, idInLab: 2, host: 'a', ranOn, command: 'cat 2', output: '# a comment' },
+    { id: 2, idInLab: 1, host: 'a', ranOn, command: 'cat 1', output: '# a comment', exit: 0 },
+    { id: 3, idInLab: 2, host: 'a', ranOn, command: 'cat 2', output: '# a comment', exit: 0 },
   ]);
   lab.close();
 });
