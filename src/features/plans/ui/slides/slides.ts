@@ -126,9 +126,14 @@ function textOfStep(id: string): string {
     `script, template, button, .${commandBlockCss.acts}, .${proseCss.eyebrow}, .${stepBarsCss.steps}, .${goalCss.goal}, [popover]`,
   ))
     each.remove();
+  // The teacher gets the answers to the blanks.
+  for (const blanks of copy.querySelectorAll('[data-template]'))
+    blanks.replaceWith(...blanks.querySelectorAll(':scope > details > :not(summary)'));
   for (const island of copy.querySelectorAll('astro-island')) island.replaceWith(...island.childNodes);
   for (const each of copy.querySelectorAll('[id]')) each.removeAttribute('id');
   for (const each of copy.querySelectorAll('input')) each.setAttribute('disabled', '');
+  // A long command scrolls, which has to work with a keyboard too.
+  for (const each of copy.querySelectorAll('pre')) each.tabIndex = 0;
   return copy.innerHTML;
 }
 
