@@ -207,8 +207,8 @@ export const differences: Readonly<Record<string, readonly Difference[]>> = {
       steps: ['rebuild'],
       matching: /docker info/,
       reason: {
-        en: "The recorder's kernel has no cpuset support, so `docker info` also printed a warning about that.",
-        ko: '기록용 커널이 cpuset을 지원하지 않아서 `docker info`가 경고를 하나 더 출력했어요.',
+        en: "The recorder's kernel has no cpuset support, so docker info also printed a warning about that.",
+        ko: '기록용 커널이 cpuset을 지원하지 않아서 docker info가 경고를 하나 더 출력했어요.',
       },
     },
     {

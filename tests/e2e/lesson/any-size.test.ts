@@ -72,6 +72,6 @@ test('a picture that cannot fit says that there is more, and the editor can take
   await page.getByRole('button', { name: en.fullHeight }).click();
   await expect(terminal.screen).toBeHidden();
   expect((await page.locator('.browser_editor').boundingBox())!.height).toBeGreaterThan(480);
-  await page.locator('#create [data-run]').first().click();
+  await page.locator('#create [data-run]:visible').first().click();
   await expect(terminal.screen).toBeVisible();
 });
