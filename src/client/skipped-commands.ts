@@ -1,6 +1,6 @@
 import type { ScriptLine } from '../lab/index.ts';
 import { asCommand } from '../lessons/model/actions.ts';
-import { fileSavedBy } from '../lessons/model/file-command.ts';
+import { fileSavedBy } from '../shell/file-command.ts';
 import type { Lesson, Step } from '../lessons/model/schema.ts';
 import { effectOf } from '../shell/command-effect.ts';
 import { kindOf, onOneLine } from '../shell/command-kind.ts';

@@ -1,7 +1,7 @@
 import type { View } from '../../src/lab/index.ts';
 import { asCommand, type Action, type Lesson, type Step } from '../../src/lessons/index.ts';
 import { withParts } from '../../src/lessons/checks/predicate.ts';
-import { commandToSave, fileSavedBy } from '../../src/lessons/model/file-command.ts';
+import { commandToSave, fileSavedBy } from '../../src/shell/file-command.ts';
 import { startOf } from '../../src/lessons/model/starts.ts';
 import { onlyReads } from '../../src/shell/command-effect.ts';
 import { addedOptionMutants, addedSettingMutants, secretsIn } from './added-options.ts';

@@ -12,7 +12,7 @@ import { foreignIds } from '../../blocks/sample-objects.ts';
 import type { Topology } from '../../lab/index.ts';
 import { shownLine } from '../../lessons/model/actions.ts';
 import type { DocumentNode } from '../../lessons/model/document.ts';
-import { commandToSave } from '../../lessons/model/file-command.ts';
+import { commandToSave } from '../../shell/file-command.ts';
 import { suggest } from '../../text/nearest.ts';
 import { listing, onOneLine, splitBlock } from '../text/code-block.ts';
 import type { BlockFacts, MdxFile } from '../text/mdx-file.ts';

@@ -5,7 +5,7 @@ import { asCommand } from './actions.ts';
 import { describeMapAction } from './map-actions.ts';
 import type { Action, Command, Lesson, Step } from './schema.ts';
 import type { Text } from '../../i18n/text.ts';
-import { fileSavedBy } from './file-command.ts';
+import { fileSavedBy } from '../../shell/file-command.ts';
 import { kindOf } from '../../shell/command-kind.ts';
 
 /**

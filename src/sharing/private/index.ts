@@ -1,6 +1,6 @@
 import type { Script, ScriptMoment } from '../../lab/index.ts';
 import { swarmKeysOf } from '../../lab/rules/swarm-keys.ts';
-import { commandToSave } from '../../lessons/model/file-command.ts';
+import { commandToSave } from '../../shell/file-command.ts';
 import { namesInTwin, passagesIn, stringsIn, type Passage, type Place } from './passages.ts';
 import { PublicWords } from './public-words.ts';
 import { isProse, linesIn, valuesIn } from './values.ts';

@@ -11,7 +11,7 @@ import { FileBlock } from '../text/FileBlock.tsx';
 import { reveal } from '../steps/reading.ts';
 import { HintText } from './HintText.tsx';
 import { CommandWords } from '../../controls/CommandWords.tsx';
-import { fileSavedBy } from '../../../lessons/model/file-command.ts';
+import { fileSavedBy } from '../../../shell/file-command.ts';
 import { useLesson } from '../../lab/context.tsx';
 import * as css from './goal.module.css';
 import * as lessonTextCss from '../text/lesson-text.module.css';

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { shownLine } from '../../../lessons/model/actions.ts';
-import { fileSavedBy } from '../../../lessons/model/file-command.ts';
+import { fileSavedBy } from '../../../shell/file-command.ts';
 import { useLab } from '../../lab/context.tsx';
 import { fill } from '../../words/index.ts';
 import { noticeWords } from '../../words/sections/notice.ts';

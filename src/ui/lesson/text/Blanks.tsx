@@ -3,7 +3,7 @@ import { shownLine } from '../../../lessons/model/actions.ts';
 import { blanksOf, filledIn, isAllBlank, partsOf, type Blank } from '../../../lessons/model/blanks.ts';
 import type { CommandNode, ListingNode } from '../../../lessons/model/document.ts';
 import { hostNames } from '../../../lessons/model/course-lab.ts';
-import { fileSavedBy } from '../../../lessons/model/file-command.ts';
+import { fileSavedBy } from '../../../shell/file-command.ts';
 import { placeName } from '../../../lessons/model/places.ts';
 import { startOf } from '../../../lessons/model/starts.ts';
 import { CommandWords } from '../../controls/CommandWords.tsx';

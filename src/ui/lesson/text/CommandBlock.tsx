@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import { fill, type Locale } from '../../words/index.ts';
 import { commonWords } from '../../words/sections/common.ts';
 import { shownLine } from '../../../lessons/model/actions.ts';
-import { fileSavedBy } from '../../../lessons/model/file-command.ts';
+import { fileSavedBy } from '../../../shell/file-command.ts';
 import { placeName } from '../../../lessons/model/places.ts';
 import { Icon } from '../../controls/icons.tsx';
 import { CommandWords } from '../../controls/CommandWords.tsx';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { commandToSave, fileSavedBy } from '../../../src/lessons/model/file-command.ts';
+import { commandToSave, fileSavedBy } from '../../../src/shell/file-command.ts';
 
 test.each([
   { path: 'stack.yml', content: 'services: {}\n' },

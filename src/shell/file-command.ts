@@ -1,4 +1,4 @@
-import { quoted } from '../../shell/shell-word.ts';
+import { quoted } from './shell-word.ts';
 
 /*
  * A file that a lesson's text shows is saved by a command, so that it lands in the terminal's working directory and can
