@@ -111,7 +111,8 @@ async function playStep(visit: Visit, lesson: Lesson, step: Step): Promise<void>
 export async function playLesson(visit: Visit, lesson: Lesson): Promise<void> {
   // Most learners see events played, rather than listed.
   await visit.page.emulateMedia({ reducedMotion: 'no-preference' });
-  await visit.open(`${lesson.kind === 'challenge' ? 'challenges/' : ''}${lesson.id}/`);
+  // A step's solution is that of its first fault.
+  await visit.open(`${lesson.kind === 'challenge' ? 'challenges/' : ''}${lesson.id}/?fault=1`);
   for (const step of lesson.steps) {
     if (step !== lesson.steps[0]) await visit.page.evaluate(() => document.labPage!.lesson!.next());
     await playStep(visit, lesson, step);
