@@ -1,8 +1,9 @@
-import { commandsOfStep, type LessonDocument } from '../../../lessons/model/document.ts';
+import { allNodes, type LessonDocument } from '../../../lessons/model/document.ts';
 import type { Language, Text } from '../../../i18n/text.ts';
-import { simpleCommands, type SimpleCommand } from '../../../shell/simple-commands.ts';
+import { invocationOf, lineRunBy } from '../../../shell/invocations.ts';
+import { quoted } from '../../../shell/shell-word.ts';
+import { simpleCommands, valuesOf, type SimpleCommand } from '../../../shell/simple-commands.ts';
 import { tokenize, type Token } from '../../../shell/tokens.ts';
-import { parseDocker } from '../../../shell/docker.ts';
 
 /* Matches the commands in a lesson's text with the usages that describe them. */
 
@@ -20,26 +21,34 @@ function plainWord({ text, value, substitutions }: Token): string {
 
 /** Gives a `docker` command its usual name, and puts its context behind that, where all other options are. */
 function usualWords({ words, writes }: SimpleCommand): string[] {
-  const start = words.findIndex(({ text }) => !/^\w+=/.test(text));
-  const plain = start < 0 ? [] : words.slice(start).map(plainWord);
-  const docker = plain[0] === 'docker' ? parseDocker(plain.slice(1)) : undefined;
+  const { program, args, docker } = invocationOf(words.map(plainWord));
+  const plain = [program, ...args];
   const context = docker?.value('--context');
   const usual = docker ? ['docker', docker.name, ...docker.words, ...(context ? ['--context', context] : [])] : plain;
   return [...usual, ...writes.map(() => '>')].flatMap((word) => word.match(/[^\s=,]+/g) ?? []);
 }
 
+/** The line that a command passes on to a container, a shell or another host. */
+function innerLine({ words }: SimpleCommand): string {
+  const own = invocationOf(valuesOf(words));
+  return own.docker?.process.map(quoted).join(' ') ?? lineRunBy(own) ?? '';
+}
+
 function commandsAmong(tokens: Iterable<Token>): string[][] {
   const commands = simpleCommands(tokens);
   const substituted = commands.flatMap(({ substitutions }) => substitutions.flatMap(commandsAmong));
-  return [...commands.map(usualWords).filter((words) => words.length > 0), ...substituted];
+  const inner = commands.map(innerLine).flatMap(commandsOf);
+  return [...commands.map(usualWords).filter((words) => words.length > 0), ...substituted, ...inner];
 }
 
-/** The commands of a shell line, those in `$(…)` included, each as its words: `--mode=host` are two. */
+/** The commands of a shell line, those within others included, each as its words: `--mode=host` are two. */
 export const commandsOf = (line: string): string[][] => commandsAmong(tokenize(line));
 
-/** The commands that a lesson's text runs. */
+/** The commands that a lesson's text runs, or only shows in a listing. */
 export const commandsIn = ({ steps }: Pick<LessonDocument, 'steps'>): string[][] =>
-  steps.flatMap(commandsOfStep).flatMap(({ line }) => commandsOf(line));
+  allNodes(steps.flatMap(({ body, afterwards }) => [...body, ...afterwards])).flatMap((node) =>
+    commandsOf(node.type === 'command' ? node.line : node.type === 'listing' && !node.file ? node.text : ''),
+  );
 
 const isPlaceholder = (word: string): boolean => /[A-Z]/.test(word);
 
@@ -61,7 +70,7 @@ export function nameOf(words: readonly string[]): readonly string[] {
   return end < 0 ? words : words.slice(0, end);
 }
 
-/** Those of the usages that a lesson's text runs. */
+/** Those of the usages that a lesson's text has. */
 export function usedIn(text: Pick<LessonDocument, 'steps'>, usages: readonly Usage[]): Usage[] {
   const commands = commandsIn(text);
   return usages.filter((each) => commands.some(matcherOf(each)));

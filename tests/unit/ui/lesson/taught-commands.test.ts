@@ -37,6 +37,18 @@ test('a text uses a usage if one of its commands has its flags and values', () =
   ]);
 });
 
+test('a text also uses what it shows in a listing, and what it runs in a container', () => {
+  const body = [
+    { type: 'listing', text: 'docker swarm unlock-key' },
+    { type: 'command', line: `docker service create postgres sh -c 'PGPASSWORD=x psql -h db -f shop.sql'` },
+  ] as const;
+  const offered = ['docker swarm unlock-key', 'psql -h HOST -f FILE', 'pg_dump -h HOST'].map((usage) => ({
+    usage,
+    means: { en: '', ko: '' },
+  }));
+  expect(usedIn({ steps: [stepDocument('a', body)] }, offered)).toEqual(offered.slice(0, 2));
+});
+
 test('every numbered lesson teaches commands, and describes those that it is the first to run', () => {
   const numbered = lessons.filter(({ isNumbered }) => isNumbered);
   for (const [i, { id, text, taught }] of numbered.entries()) {
