@@ -1,7 +1,10 @@
 # yaml-language-server: $schema=../../public/schemas/lesson.json
 number: 26
-minutes: 25
+minutes: 32
 highlights: [stack deploy, curl --cacert]
+
+revisions:
+  - [proxy, route, port-missing, tls, caller, release, on-your-own]
 
 setup:
   - for h in swarm-manager swarm-worker1 swarm-worker2; do ssh $h "echo '192.168.99.101 shop.lab.test blog.lab.test docs.lab.test' >> /etc/hosts"; done
@@ -144,6 +147,41 @@ steps:
     outputs:
       label:
         run: grep lbswarm site.yml
+
+  managers:
+    diagram: routes
+    setup:
+      - visitors: off
+      - docker node promote swarm-worker1 swarm-worker2
+      - until: { swarm: { managers: 3 } }
+    checks:
+      - { id: everywhere, service: front_proxy, mode: global, running: 3 }
+      - { service: front_proxy, constraint: node.role==manager, quiet: true }
+      - id: answers
+        run: for n in 1 2 3; do curl -fs -m 3 --cacert site.crt --resolve shop.lab.test:443:192.168.99.10$n https://shop.lab.test > /dev/null || exit; done
+        quiet: true
+    solution:
+      - { file: /root/front.yml, from: managers/front.yml }
+      - docker service rm front_proxy
+      - docker stack deploy --detach=false -c front.yml -c secure.yml front
+      - until: { service: front_proxy, stable-for: 3s }
+      - for n in 1 2 3; do curl -sS --cacert site.crt --resolve shop.lab.test:443:192.168.99.10$n https://shop.lab.test; done
+
+  renew:
+    diagram: data
+    focus: front_proxy
+    setup:
+      - openssl req -x509 -newkey rsa:2048 -noenc -days 90 -keyout site.key -out site.crt -subj /CN=lab -addext 'subjectAltName=DNS:*.lab.test' 2> /dev/null
+    checks:
+      - id: renewed
+        run: for n in 1 2 3; do curl -fs -m 3 --cacert site.crt --resolve shop.lab.test:443:192.168.99.10$n https://shop.lab.test > /dev/null || exit; done
+      - { service: front_proxy, running: 3 }
+      - { id: in-the-file, run: 'docker stack deploy -d -c front.yml -c secure.yml front', quiet: true }
+    solution:
+      - { file: /root/secure.yml, from: renew/secure.yml }
+      - docker stack deploy --detach=false -c front.yml -c secure.yml front
+      - until: { service: front_proxy, stable-for: 3s }
+      - for n in 1 2 3; do curl -sS --cacert site.crt --resolve shop.lab.test:443:192.168.99.10$n https://shop.lab.test; done
 
   on-your-own:
     diagram: routes

@@ -153,6 +153,42 @@ release:
         - sleep 10
       unmet: { service: site_shop, zero-downtime: true, grace-period: 15s, proxy: front_proxy }
 
+managers:
+  alternatives:
+    - - { file: /root/front.yml, from: managers/front.yml }
+      - docker stack rm front; sleep 15
+      - docker stack deploy --detach=false -c front.yml -c secure.yml front
+  nearMisses:
+    # A service's mode can't change.
+    - actions:
+        - { file: /root/front.yml, from: managers/front.yml }
+        - docker stack deploy -c front.yml -c secure.yml front
+      unmet: everywhere
+    - actions:
+        - { file: /root/front.yml, from: managers/front.yml }
+        - docker service rm front_proxy
+        - docker stack deploy --detach=false -c front.yml front
+      unmet: answers
+
+renew:
+  alternatives:
+    - - "sed -i 's/{file: site.crt}/{file: site.crt, name: crt2}/; s/{file: site.key}/{file: site.key, name: key2}/' secure.yml"
+      - docker stack deploy -c front.yml -c secure.yml front
+      - sleep 40
+  nearMisses:
+    - actions:
+        - docker service update -q --force front_proxy
+      unmet: renewed
+    - actions:
+        - docker secret create crt2 site.crt; docker secret create key2 site.key
+        - docker service update -q --secret-rm front_site.crt --secret-rm front_site.key --secret-add source=crt2,target=site.crt --secret-add source=key2,target=site.key front_proxy
+      unmet: in-the-file
+  expects:
+    - at: start
+      run: docker stack deploy -c front.yml -c secure.yml front
+      stderr: only updates to Labels are allowed
+      exit: 1
+
 on-your-own:
   nearMisses:
     - actions:

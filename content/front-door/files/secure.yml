@@ -7,6 +7,7 @@ services:
       - --entryPoints.web.http.redirections.entryPoint.to=websecure
       - --entryPoints.websecure.address=:443
       - --entryPoints.websecure.http.tls=true
+      - --accesslog=true
     configs: [tls.yml]
     secrets: [site.crt, site.key]
 configs:

@@ -56,6 +56,11 @@ const waitingOrder: Text = {
   ko: '실제 클라이언트는 스택의 서비스를 무작위 순서로 기다리고, 그사이에 끝난 업데이트의 진행 상황은 보여 주지 않아요.',
 };
 
+const shorterCountdown: Text = {
+  en: 'The real client printed fewer lines of its countdown while it waited for the service to settle.',
+  ko: '서비스가 안정되기를 기다리는 동안 실제 클라이언트가 출력한 카운트다운 줄이 더 적었어요.',
+};
+
 /** The commands that list services or tasks. */
 const listings = /docker service (ls|ps)/;
 
@@ -193,14 +198,7 @@ export const differences: Readonly<Record<string, readonly Difference[]>> = {
   ],
   placement: [{ steps: ['spread'], matching: /docker service ps .*wide/, reason: otherNodes }],
   jobs: [
-    {
-      steps: ['schedule'],
-      matching: /docker service scale db=0; sleep/,
-      reason: {
-        en: 'The real client printed fewer lines of its countdown while it waited for the service to settle.',
-        ko: '서비스가 안정되기를 기다리는 동안 실제 클라이언트가 출력한 카운트다운 줄이 더 적었어요.',
-      },
-    },
+    { steps: ['schedule'], matching: /docker service scale db=0; sleep/, reason: shorterCountdown },
   ],
   quorum: [
     {
@@ -252,10 +250,11 @@ export const differences: Readonly<Record<string, readonly Difference[]>> = {
       steps: ['proxy', 'port-missing'],
       matching: /docker service logs/,
       reason: {
-        en: "By chance, the proxy's first task ran on the manager, so its log lacks the error that it prints on a worker.",
-        ko: '프록시의 첫 태스크가 우연히 매니저에서 실행돼서, 워커에서 실행될 때 나오는 오류가 로그에 없어요.',
+        en: 'On a worker, the proxy retries after random pauses, and logs one more error when it is stopped, so the last lines of its log differ.',
+        ko: '워커에 뜬 프록시는 무작위 간격으로 재시도하고 종료될 때 오류를 하나 더 남겨서, 로그의 마지막 줄이 달라요.',
       },
     },
+    { steps: ['release'], matching: /^\$ docker service update --image/, reason: shorterCountdown },
     {
       steps: ['release'],
       matching: /docker service logs|^\$ sort -u statuses$/,

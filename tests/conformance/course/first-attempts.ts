@@ -21,9 +21,6 @@ export const firstAttempts: Readonly<Record<string, Readonly<Record<string, Atte
       ...solution,
     ],
     release: (solution) => [
-      String.raw`sed -i 's/^    command:$/&\n      - --accesslog=true/' secure.yml`,
-      'docker stack deploy -c front.yml -c secure.yml front',
-      { until: checkOf('{ service: front_proxy, stable-for: 16s }') },
       {
         host: 'swarm-worker1',
         line: String.raw`for i in $(seq 60); do curl -s -o /dev/null -w '%{http_code}\n' --cacert site.crt https://shop.lab.test; sleep 0.5; done > statuses &`,
@@ -32,7 +29,7 @@ export const firstAttempts: Readonly<Record<string, Readonly<Record<string, Atte
       { until: checkOf('{ service: site_shop, stable-for: 30s }') },
       { host: 'swarm-worker1', line: 'sort -u statuses' },
       'docker service ps site_shop',
-      "docker service logs --raw front_proxy 2>&1 | grep ' 502 '",
+      "docker service logs --raw front_proxy | grep ' 502 '",
       'docker exec $(docker ps -q -f name=front_proxy) nslookup tasks.site_shop',
       ...solution,
     ],

@@ -86,7 +86,7 @@ test.describe('without JavaScript, on a phone', () => {
 
   test('a listing wraps and marks its new lines, but a selection has the exact text', async ({ page }) => {
     await page.goto('/en/front-door/');
-    const listing = page.locator('#route .prose_listing');
+    const listing = page.locator('#route .prose_listing', { hasText: 'site.yml' });
     await expect(listing.locator('ins').first()).toHaveText('labels:');
     for (const file of await page.locator('#route .prose_out pre').all())
       expect(await file.evaluate((pre) => pre.scrollWidth - pre.clientWidth)).toBe(0);
