@@ -26,13 +26,9 @@ if (unknown !== undefined) {
 }
 
 const total = { tried: [] as Mutant[], passed: [] as Mutant[] };
-const subjects = all.flatMap((lesson) => [
-  { lesson, steps: lesson.steps },
-  ...withOtherFaults(lesson).map((each) => ({ lesson: each.lesson, steps: [each.step] })),
-]);
-for (const { lesson, steps } of subjects) {
+for (const lesson of all) {
   const labs = new StepLabs(lesson, 'proof');
-  for (const step of steps) {
+  for (const step of [...lesson.steps, ...withOtherFaults(lesson).map((each) => each.step)]) {
     const name = `${lesson.id}#${step.id}`;
     // Each mutant of a project costs all of its drills, so projects have to be named.
     const isWanted = names.length === 0 ? !lesson.project : names.includes(lesson.id) || names.includes(name);

@@ -101,9 +101,7 @@ export function partProver(lesson: Lesson, folder: Folder): ProvePart {
             part.fault === undefined ? {} : { [lesson.steps[part.step]!.id]: part.fault },
           );
           const step = varied.steps[part.step]!;
-          for (const failure of await finish(
-            runTest(varied, step, part.test, varied === lesson ? labs : new StepLabs(varied, 'proof')),
-          ))
+          for (const failure of await finish(runTest(varied, step, part.test, labs)))
             report(...placeOf(failure, lesson, step), failure.message);
           break;
         }

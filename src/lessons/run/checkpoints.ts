@@ -29,20 +29,28 @@ function* track(step: Step): Walkthrough {
   yield { type: 'begin', step };
 }
 
-/** A new lab at the checkpoint at which a step has just begun. It tracks that step's checks. */
-export function* stepLabFrom(checkpoint: Checkpoint, step: Step): LabWork<LocalLab> {
+function* copyAt(checkpoint: Checkpoint): LabWork<LocalLab> {
   const copy = new LocalLab(yield* labFrom(checkpoint));
   copy.lab.publishAllChanges();
+  return copy;
+}
+
+/** A new lab at the checkpoint at which a step has just begun. It tracks that step's checks. */
+export function* stepLabFrom(checkpoint: Checkpoint, step: Step): LabWork<LocalLab> {
+  const copy = yield* copyAt(checkpoint);
   yield* copy.run(track(step));
   return copy;
 }
 
-/** Makes labs at the beginning of a lesson's steps. However many are needed, the lesson is solved only once. */
+/**
+ * Makes labs at the beginning of a lesson's steps, with any of their faults. However many are needed, the lesson is
+ * solved only once.
+ */
 export class StepLabs {
   readonly #lesson: Lesson;
   readonly #solver: LocalLab;
-  /** One for each step that the solver has reached. */
-  readonly #checkpoints: Checkpoint[] = [];
+  /** For each step that the solver has reached: the moment before its set-up, and its beginning with each fault. */
+  readonly #reached: { readonly before: Checkpoint; readonly begun: Map<Step['fault'], Checkpoint> }[] = [];
 
   constructor(lesson: Lesson, seed: string) {
     this.#lesson = lesson;
@@ -53,17 +61,22 @@ export class StepLabs {
   *at(step: Step): LabWork<LocalLab> {
     const index = this.#lesson.steps.findIndex(({ id }) => id === step.id);
     if (index < 0) throw new Error(`${this.#lesson.id} has no step ${step.id}`);
-    while (this.#checkpoints.length <= index) {
-      yield* this.#solver.run(this.#toNextStep(this.#solver.view));
-      this.#checkpoints.push(yield* checkpointOf(this.#solver.lab));
-    }
-    return yield* stepLabFrom(this.#checkpoints[index]!, step);
+    while (this.#reached.length <= index) yield* this.#reachNextStep();
+    const { before, begun } = this.#reached[index]!;
+    if (!begun.has(step.fault)) begun.set(step.fault, yield* this.#begin(yield* copyAt(before), step));
+    return yield* stepLabFrom(begun.get(step.fault)!, step);
   }
 
-  *#toNextStep(view: View): Walkthrough<View> {
-    const lesson = this.#lesson;
-    const [current, next] = [lesson.steps[this.#checkpoints.length - 1], lesson.steps[this.#checkpoints.length]!];
-    const now = current ? yield* solve(lesson, current, view) : yield* setUp(lesson, view);
-    return yield* begin(lesson, next, now, withoutDrills(next));
+  *#reachNextStep(): LabWork<void> {
+    const [lesson, solver] = [this.#lesson, this.#solver];
+    const [current, next] = [lesson.steps[this.#reached.length - 1], lesson.steps[this.#reached.length]!];
+    yield* solver.run(current ? solve(lesson, current, solver.view) : setUp(lesson, solver.view));
+    const before = yield* checkpointOf(solver.lab);
+    this.#reached.push({ before, begun: new Map([[next.fault, yield* this.#begin(solver, next)]]) });
+  }
+
+  *#begin(local: LocalLab, step: Step): LabWork<Checkpoint> {
+    yield* local.run(begin(this.#lesson, step, local.view, withoutDrills(step)));
+    return yield* checkpointOf(local.lab);
   }
 }
