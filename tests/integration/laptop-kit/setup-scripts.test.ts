@@ -9,6 +9,7 @@ import type { Setup } from '../../../src/features/laptop-kit/model/setup-script.
 import type { View } from '../../../src/lab/index.ts';
 import { perform, startOf, type Action, type Lesson, type Step, type Walkthrough } from '../../../src/lessons/index.ts';
 import { asLesson } from '../../../src/lessons/model/challenge.ts';
+import { hasDrills, withoutDrills } from '../../../src/lessons/model/drills.ts';
 import type { LocalLab } from '../../../src/lessons/run/local-lab.ts';
 import { localLabFor } from '../../../src/lessons/run/outputs.ts';
 import { allHold, checkResults, runWork, second, solveStep } from '../course/lesson-lab.ts';
@@ -104,13 +105,15 @@ for (const lesson of [...course.lessons, ...course.challenges.map(asLesson)])
       visit(lesson.setup);
       for (const [i, { limit, setup: own }] of steps.entries()) {
         // Its checks look for the lesson's own images, so it's solved with those.
-        const step = lesson.steps[i]!;
+        // Drills test the solution rather than the kit, and solutions.test.ts carries them out.
+        const step = withoutDrills(lesson.steps[i]!);
         if (limit && limit.kind !== 'fault') continue;
         // A step whose set-up only waits has no script, because reading it takes a learner longer.
         await (own ? prepare(kit, own) : runWork(kit.advance(5 * second)));
         visit(step.setup);
         await runWork(kit.run(track(step)));
-        if (!limit) expect(kit.tracker.standing.met, `${step.id} at its beginning`).toBe(false);
+        if (!limit && !hasDrills(lesson.steps[i]))
+          expect(kit.tracker.standing.met, `${step.id} at its beginning`).toBe(false);
         await solveStep(kit, lesson, step, step.solution.map(withKitLinks(kit)));
         if (!limit) expect(checkResults(kit, step), step.id).toEqual(allHold(step));
       }
