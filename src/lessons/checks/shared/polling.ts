@@ -135,6 +135,8 @@ class StepPolling implements Polling {
     this.#holding = unmet.length === 0 ? 'all' : unmet.every(({ isQuiet }) => isQuiet) ? 'listed' : 'some';
     this.#commandsPass = verdicts.every(({ met }, i) => met || !this.#runsCommand[i]);
     if (this.#holding !== held) {
+      // After fast-forwarding, a file may have changed long ago.
+      this.#files.invalidate();
       this.#commands.invalidate();
       if (this.#holding === 'some') this.#commands.results = undefined;
       this.#quietSince = view.clock.now;

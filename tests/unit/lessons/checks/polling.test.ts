@@ -27,3 +27,13 @@ it("runs a command while a quiet check is unmet, since the learner can't see tha
   polling.update(view, [met, met]);
   expect([polling.isFresh, polling.due().length]).toEqual([false, 1]);
 });
+
+it("doesn't trust a file that was read before the last other check came to hold", () => {
+  const file = { ...plain, ...polled({ type: 'file', host: 'one', path: '/dump' }) };
+  const polling = file.createPolling([file, plain], view, () => undefined);
+  polling.due()[0]!.resolve([{ text: 'orders' }]);
+  polling.update(view, [met, unmet]);
+  expect(polling.isFresh).toBe(true);
+  polling.update(view, [met, met]);
+  expect([polling.isFresh, polling.due().length]).toEqual([false, 1]);
+});
