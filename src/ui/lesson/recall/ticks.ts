@@ -1,7 +1,8 @@
 import { effect } from '@preact/signals';
-import { isSwarmWide, runsSame } from '../../../shell/same-command.ts';
+import { isSwarmWide } from '../../../shell/same-command.ts';
 import type { LabPage } from '../../lab/lab-page.ts';
 import { withWholeLine, type FinishedCommand } from '../../lab/terminal/transcript.ts';
+import { fillsBlanks } from './fills-blanks.ts';
 import { commandsOf, matcherOf } from './taught-commands.ts';
 import * as css from './recall.module.css';
 
@@ -36,14 +37,18 @@ export function tickAnswers({ lesson, transcript, announcer }: LabPage): () => v
       `[data-step="${CSS.escape(step)}"] [data-template] [data-run]`,
     )) {
       const { run = '', host = '', fails } = button.dataset;
+      const block = button.closest<HTMLElement>('[data-template]')!;
       const isAnyHost = host.startsWith('@') || isSwarmWide(run);
       const isOnHost = (each: FinishedCommand): boolean =>
         each.host === host || (isAnyHost && !noEngine.test(each.output));
       const answers = ran.filter(
-        (each) => isOnHost(each) && (fails !== undefined || !hasFailed(each)) && runsSame(each.command, run),
+        (each) =>
+          isOnHost(each) &&
+          (fails !== undefined || !hasFailed(each)) &&
+          fillsBlanks(each.command, block.dataset['template']!),
       );
       // A command that is asked for twice has to be run twice.
-      tick(button.closest('[data-template]'), answers[asked.filter((each) => each === host + run).length]);
+      tick(block, answers[asked.filter((each) => each === host + run).length]);
       asked.push(host + run);
     }
     // The look back at the last lesson asks for commands with any values.

@@ -1,4 +1,4 @@
-import type { ComponentChildren, JSX } from 'preact';
+import type { ComponentChild, ComponentChildren, JSX } from 'preact';
 import { shownLine } from '../../../lessons/model/actions.ts';
 import { blanksOf, filledIn, isAllBlank, partsOf, type Blank } from '../../../lessons/model/blanks.ts';
 import type { CommandNode, ListingNode } from '../../../lessons/model/document.ts';
@@ -11,6 +11,7 @@ import { Icon } from '../../controls/icons.tsx';
 import { fill } from '../../words/index.ts';
 import { commonWords } from '../../words/sections/common.ts';
 import { recallWords } from '../../words/sections/recall.ts';
+import { CodeLines } from './CodeLines.tsx';
 import type { TextScope } from './scope.ts';
 import * as css from './blanks.module.css';
 import * as commandCss from './command-block.module.css';
@@ -33,12 +34,18 @@ export function Blanks({ node, scope: { locale, lesson, host, isOnOneHost }, chi
   const shown = saved?.content.trimEnd() ?? shownLine(template);
   const isOneLine = command !== undefined && !template.includes('\n');
   const place = command?.host ?? host!;
-  const parts = partsOf(shown);
   const count = blanksOf(shown).length;
-  const labelOf = (i: number): string => {
-    const before = (parts[i - 1] as string).trim().split(/\s+/).at(-1);
-    return fill(before ? w.blankAfter : w.blank, { n: (i + 1) / 2, count, before: before ?? '' });
+  /** One line with its fields, which are numbered through the whole block. */
+  const drawLine = (line: string, index: number): ComponentChild[] => {
+    const above = blanksOf(shown.split('\n').slice(0, index).join('\n')).length;
+    return partsOf(line).map((part, i, parts) => {
+      if (typeof part === 'string') return isOneLine ? <CommandWords key={i} line={part} splitsValues /> : part;
+      const before = (parts[i - 1] as string).trim().split(/\s+/).at(-1)!;
+      const label = fill(before ? w.blankAfter : w.blank, { n: above + (i + 1) / 2, count, before });
+      return <Field key={i} blank={part} label={label} />;
+    });
   };
+  const isEdited = !command && file !== undefined;
   const title = count === 0 ? w.chooseHost : isAllBlank(shown) ? w.fromMemory : w.fillIn;
   return (
     <div
@@ -71,20 +78,26 @@ export function Blanks({ node, scope: { locale, lesson, host, isOnOneHost }, chi
             command && !isOnOneHost && <span class="mono">{placeName(place)[locale]}</span>
           )}
         </div>
-        <pre class={isOneLine ? commandCss.oneLine : css.lines}>
+        <pre class={isOneLine ? commandCss.oneLine : undefined}>
           <code>
-            {parts.map((part, i) => {
-              if (typeof part !== 'string') return <Field key={i} blank={part} label={labelOf(i)} />;
-              return isOneLine ? <CommandWords key={i} line={part} splitsValues /> : part;
-            })}
+            {isOneLine ? (
+              drawLine(shown, 0)
+            ) : (
+              <CodeLines
+                text={shown}
+                draw={drawLine}
+                {...(node.type === 'listing' && node.newLines && { newLines: node.newLines })}
+              />
+            )}
           </code>
         </pre>
+        {isEdited && <p class={`${css.advice} needs-js`}>{fill(w.editYourself, { edit: t.edit })}</p>}
         <p class={css.mistake} hidden>
           {command && !saved ? w.wrongCommand : w.wrongText}
         </p>
       </div>
       <div class={`${css.buttons} needs-js`}>
-        {!command && file !== undefined && (
+        {isEdited && (
           <button type="button" data-edit={file} data-host={host}>
             {t.edit}
           </button>

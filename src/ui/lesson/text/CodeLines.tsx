@@ -2,15 +2,20 @@ import { h, type ComponentChild, type JSX } from 'preact';
 import type { ListingNode, Token } from '../../../lessons/model/document.ts';
 import * as css from './code-lines.module.css';
 
+interface Props extends Pick<ListingNode, 'text' | 'tokens' | 'newLines'> {
+  /** Draws a line that has no tokens. */
+  draw?: (line: string, index: number) => ComponentChild[];
+}
+
 /** The lines of a file, for a `<pre>`. Signs and hanging indents are only styles, so a selection has the exact text. */
-export function CodeLines({ text, tokens, newLines }: Pick<ListingNode, 'text' | 'tokens' | 'newLines'>): JSX.Element {
+export function CodeLines({ text, tokens, newLines, draw = withBreaks }: Props): JSX.Element {
   const lines = text
     .split('\n')
     .map((line, i, { length }) =>
       h(
         newLines?.includes(i + 1) ? 'ins' : 'span',
         { style: `--indent:${/^ *(?:- )?/.exec(line)![0].length}ch` },
-        ...(tokens?.[i]?.map(drawToken) ?? withBreaks(line)),
+        ...(tokens?.[i]?.map(drawToken) ?? draw(line, i)),
         i < length - 1 && '\n',
       ),
     );

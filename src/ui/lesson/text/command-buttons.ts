@@ -6,7 +6,7 @@ import { copyText } from '../../controls/clipboard.ts';
 import { insteadOfLocalhost } from '../../lab/browser/localhost.ts';
 import { shownFrame } from '../../lab/terminal/enter.ts';
 import { enteredInStep } from '../goal/unrun-command.ts';
-import { blanksAround, readBlanks } from './fill-blanks.ts';
+import { blanksAround, pointOutWrongChoice, readBlanks } from './fill-blanks.ts';
 import * as css from './command-block.module.css';
 
 /**
@@ -47,8 +47,10 @@ export function startCommandButtons(page: LabPage, until: AddEventListenerOption
     if (address !== undefined) return visit(page, address);
     const button = at?.closest<HTMLElement>('[data-run],[data-finish],[data-power],[data-copy],[data-edit]');
     if (!button) return;
+    const [blanks, say] = [blanksAround(button), (text: string) => announcer.say(text)];
+    if (blanks && button.dataset['edit'] !== undefined) pointOutWrongChoice(blanks, say);
     if (button.dataset['finish']) {
-      const filled = readBlanks(blanksAround(button)!, (text) => announcer.say(text));
+      const filled = readBlanks(blanks!, say);
       if (!filled) return;
       if (button.dataset['finish'] === 'copy') return void copy(page, button, `${filled.text}\n`);
       Object.assign(button.dataset, { filled: filled.text }, filled.host && { host: filled.host });

@@ -28,9 +28,20 @@ function firstEmpty(block: Element): HTMLElement | undefined {
   return controls.find((each) => each.checkVisibility()) ?? (hosts?.value === '' ? hosts : undefined);
 }
 
+/** Says so if a blank has one of the author's wrong choices, because Docker may well accept it. */
+export function pointOutWrongChoice(block: HTMLElement, say: (text: string) => void): void {
+  const values = fieldsOf(block).map(valueOf);
+  const isWrong = blanksOf(block.dataset['template']!).some(
+    ({ answer, choices }, i) => values[i] !== answer && choices.includes(values[i]!),
+  );
+  const mistake = block.querySelector<HTMLElement>(`.${css.mistake}`)!;
+  mistake.hidden = !isWrong;
+  if (isWrong) say(mistake.textContent);
+}
+
 /**
  * The text as the learner has filled it in, and the host if it was theirs to choose. If a blank is empty, it gets the
- * focus instead. One of the author's wrong choices is pointed out, because Docker may well accept it.
+ * focus instead.
  */
 export function readBlanks(
   block: HTMLElement,
@@ -43,14 +54,8 @@ export function readBlanks(
     return void say(notice.textContent);
   }
   const [values, host] = [fieldsOf(block).map(valueOf), hostList(block)?.value];
-  const template = block.dataset['template']!;
-  const isWrong = blanksOf(template).some(
-    ({ answer, choices }, i) => values[i] !== answer && choices.includes(values[i]!),
-  );
-  const mistake = block.querySelector<HTMLElement>(`.${css.mistake}`)!;
-  mistake.hidden = !isWrong;
-  if (isWrong) say(mistake.textContent);
-  return { text: filledIn(template, (_, i) => values[i]!), ...(host && { host }) };
+  pointOutWrongChoice(block, say);
+  return { text: filledIn(block.dataset['template']!, (_, i) => values[i]!), ...(host && { host }) };
 }
 
 /** Keeps each blank's controls in step. Enter moves on to an empty blank, and after the last one presses the block's button. */

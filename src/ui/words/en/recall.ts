@@ -13,8 +13,9 @@ export const recall = {
   whichHost: 'On which host?',
   host: 'The host to run it on',
   fillFirst: 'Fill in every blank first.',
+  editYourself: "This doesn't change the file. Press {edit}, make the same changes there, and save.",
   wrongCommand:
-    "That isn't what this step needs. See what Docker makes of it. If it changes the swarm, press Undo before you try again.",
+    "That isn't what this step needs. See what Docker makes of it. If it changes the swarm, undo it before you try again.",
   wrongText: "That isn't what this step needs. Try it to see what happens, or change it.",
   blank: 'Blank {n} of {count}',
   blankAfter: 'Blank {n} of {count}, after {before}',

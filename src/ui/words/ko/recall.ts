@@ -14,6 +14,7 @@ export const recall: typeof en.recall = {
   whichHost: '어느 호스트에서?',
   host: '실행할 호스트',
   fillFirst: '빈칸을 모두 채운 뒤에 눌러 주세요.',
+  editYourself: '빈칸을 채워도 파일은 바뀌지 않아요. {edit} 버튼을 눌러 파일을 똑같이 고치고 저장하세요.',
   wrongCommand:
     '이 단계에 맞는 값은 아니에요. 어떻게 되는지 살펴보고, 스웜이 바뀌었다면 실행 취소를 누른 뒤 다시 해 보세요.',
   wrongText: '이 단계에 맞는 값은 아니에요. 그대로 써 보면서 결과를 확인하거나, 값을 바꿔 보세요.',

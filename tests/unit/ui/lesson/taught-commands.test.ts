@@ -46,7 +46,7 @@ test('a text also uses what it shows in a listing, and what it runs in a contain
     usage,
     means: { en: '', ko: '' },
   }));
-  expect(usedIn({ steps: [stepDocument('a', body)] }, offered)).toEqual(offered.slice(0, 2));
+  expect(usedIn({ steps: [stepDocument('a', [...body])] }, offered)).toEqual(offered.slice(0, 2));
 });
 
 test('every numbered lesson teaches commands, and describes those that it is the first to run', () => {
