@@ -47,3 +47,16 @@ test('a quiet check is only listed while it fails, and nothing else is left to d
   expect(listed({ met: true }, { met: false })).toEqual(['runs', 'image']);
   expect(listed({ met: true }, { met: true })).toEqual(['runs']);
 });
+
+test('a check that the lab has yet to try comes last, and then says that it is being tried', async () => {
+  const tried = (await readLesson('quorum')).steps.at(-1)!.checks.find(({ probe }) => probe)!;
+  const waiting = { met: false, waitsForOthers: true, message: { en: 'Later.', ko: '' } } as const;
+  const status = (isQuiet: boolean, other: Judgement): string => {
+    const { isQuiet: _, ...listed } = tried;
+    const rows = checkRows({ checks: [isQuiet ? tried : listed, check!] }, ['answers', 'runs'], [waiting, other], 'en');
+    return statusOf(nextToMeet(rows)!, { toDo: 'To do:' });
+  };
+  expect(status(false, { met: false })).toBe('To do: runs');
+  expect(status(false, { met: true })).toBe('Checking the result…');
+  expect(status(true, { met: true })).toBe('Checking the result…');
+});

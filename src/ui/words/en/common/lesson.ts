@@ -57,6 +57,7 @@ export const lesson = {
   answer: 'answer',
   answerIt: 'Answer',
   question: 'Question {n}',
+  checking: 'Checking the result…',
   toDo: 'Still to do:',
   right: 'Correct',
   wrong: 'Wrong',

@@ -54,6 +54,7 @@ export const lesson: typeof en.lesson = {
   answer: '정답',
   answerIt: '답하기',
   question: '{n}번 질문',
+  checking: '결과를 확인하는 중이에요…',
   toDo: '남은 일:',
   right: '맞았어요',
   wrong: '틀렸어요',
