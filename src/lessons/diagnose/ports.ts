@@ -64,7 +64,7 @@ export const portRules: readonly Rule[] = [
   {
     rule: 'address-mistyped',
     // With `-s`, curl prints no error.
-    command: /\bcurl [^;|&]*?\b(?<wrong>\d+(?:\.\d+){3})\b/,
+    command: /\bcurl [^;|&]*?\b(?<wrong>\d+(?:\.\d+){3})(?![\w${[])/,
     values: ({ wrong = '' }, { view }) => {
       const addresses = Object.values(view?.hosts ?? {}).map(({ address }) => address);
       const hasAnswered = view?.requests.some(({ to, outcome }) => to === wrong && outcome !== 'timed out');

@@ -57,6 +57,10 @@ test('a web server that is told its port gets no tip about port 80', async () =>
   expect(await tipFor(newLab(), 'docker run -d -e PORT=9000 -p 9000:9000 demo/web:1.1')).toBeUndefined();
 });
 
+test('an address that a variable completes is not taken for a typo', async () => {
+  expect(await tipFor(newLab(), 'for n in 1 2; do curl -s -m 2 192.168.99.10$n; done')).toBeUndefined();
+});
+
 test('typing into a container that takes no input gets a way out', () => {
   expect(explainTypeAhead('docker run --name web nginx')?.en).toContain('Ctrl+C');
   for (const flags of ['-it', '-d']) expect(explainTypeAhead(`docker run ${flags} alpine`)).toBeUndefined();
