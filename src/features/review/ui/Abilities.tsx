@@ -17,14 +17,21 @@ interface Props {
   texts: PracticeTexts;
 }
 
-/** One line for each lesson. It leads to the lesson until the learner has done its job, and then to its review task. */
+/**
+ * One line for each lesson, beginning with those whose job the learner has done. These lead to their review task, and the
+ * others to the lesson.
+ */
 export function Abilities({ locale, siteRoot, lessons, texts }: Props): JSX.Element {
   const w = reviewWords[locale];
   const reviews = browserReviews();
-  const lineOf = (lesson: ListedLesson): JSX.Element => {
-    const { id } = lesson;
+  const lines = lessons
+    .map((each) => ({
+      id: each.id,
+      ability: abilityOf(each, storedProgress(progressKey(each.id)), reviews.read(each.id)),
+    }))
+    .toSorted((a, b) => Number(a.ability === 'notYet') - Number(b.ability === 'notYet'));
+  const lineOf = ({ id, ability }: (typeof lines)[number]): JSX.Element => {
     const { can, label, task } = texts.lessons[id]!;
-    const ability = abilityOf(lesson, storedProgress(progressKey(id)), reviews.read(id));
     return (
       <li key={id}>
         <span dir="auto">
@@ -51,7 +58,7 @@ export function Abilities({ locale, siteRoot, lessons, texts }: Props): JSX.Elem
   return (
     <section aria-labelledby="can">
       <h2 id="can">{w.canDo}</h2>
-      <ul class={css.abilities}>{lessons.map(lineOf)}</ul>
+      <ul class={css.abilities}>{lines.map(lineOf)}</ul>
     </section>
   );
 }
