@@ -28,9 +28,13 @@ export const withoutFates = (row: HostRow): HostRow => ({
   ),
 });
 
-/** Hides whether a node that is Down has lost its power, its engine or its cable. */
-export function withoutTrouble(row: HostRow): HostRow {
-  if (row.status?.glyph !== 'down') return row;
+/**
+ * Hides a node's availability. If it's Down, or no leader knows its state, this also hides whether it has lost its power,
+ * its engine or its cable.
+ */
+export function withoutTrouble(whole: HostRow): HostRow {
+  const row = { ...whole, availability: undefined };
+  if (row.status ? row.status.glyph !== 'down' : !row.node) return row;
   const workloads = row.workloads.map((each): Workload =>
     each.glyph === 'orphaned' ? { ...each, look: 'unknown' } : each,
   );

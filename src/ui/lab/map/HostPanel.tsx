@@ -65,7 +65,7 @@ export function HostPanel({ row, picture, tiers, drawing: shared, opensFrame }: 
   const kind = [
     css.host,
     state?.glyph === 'down' && css.down,
-    !host.powered && !row.isUnexplained && css.off,
+    row.isUnexplained ? css.unexplained : !host.powered && css.off,
     trouble && css.troubled,
     (picture?.isDimmed || (isOutsider(row) && view.swarm)) && css.aside,
     opensFrame && mapLayoutCss.opensFrame,

@@ -32,7 +32,7 @@ export interface HostRow {
   manager: Mark | undefined;
   /** The reason why the host does not take part, by the name of its message. */
   trouble: 'poweredOff' | 'diskLost' | 'engineStopped' | 'unplugged' | 'leftSwarm' | undefined;
-  /** It's Down, and the learner has to find out why. Only its menu tells. */
+  /** The learner has to find out what is wrong with it, if anything. Only its menu tells. */
   isUnexplained?: true;
   /** Each slot's present task, followed by its past ones. */
   tasks: TaskRow[];
