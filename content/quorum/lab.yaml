@@ -17,7 +17,8 @@ removed:
     replacedBy: no-deploys
 
 setup:
-  - docker node demote swarm-manager2 swarm-manager3; sleep 30
+  # Right after they have joined, a real swarm may refuse to demote both at once.
+  - docker node demote swarm-manager2; sleep 10; docker node demote swarm-manager3; sleep 20
   - docker service create -d --name web --replicas 4 -p 80:80 nginx
   - until: { all: [{ service: web, running: 4 }, { swarm: { ready: 4 } }] }
 
@@ -134,6 +135,7 @@ steps:
       - docker swarm leave --force; docker swarm join --token {manager-token} 192.168.99.104:2377
       - until: { all: [{ swarm: { managers: 2, ready: 3 } }] }
     checks:
+      - { id: intact, swarm: { leader: true } }
       - { node: swarm-manager3, role: manager }
       - { swarm: { managers: 3 } }
     conditions:

@@ -197,9 +197,7 @@ export const differences: Readonly<Record<string, readonly Difference[]>> = {
     },
   ],
   placement: [{ steps: ['spread'], matching: /docker service ps .*wide/, reason: otherNodes }],
-  jobs: [
-    { steps: ['schedule'], matching: /docker service scale db=0; sleep/, reason: shorterCountdown },
-  ],
+  jobs: [{ steps: ['schedule'], matching: /docker service scale db=0; sleep/, reason: shorterCountdown }],
   quorum: [
     {
       steps: ['rebuild'],
@@ -207,14 +205,6 @@ export const differences: Readonly<Record<string, readonly Difference[]>> = {
       reason: {
         en: "The recorder's kernel has no cpuset support, so docker info also printed a warning about that.",
         ko: '기록용 커널이 cpuset을 지원하지 않아서 docker info가 경고를 하나 더 출력했어요.',
-      },
-    },
-    {
-      steps: ['', 'no-deploys'],
-      matching: /docker node (demote|promote) swarm-manager2 swarm-manager3/,
-      reason: {
-        en: 'The set-up demotes two managers right after they have joined. The real swarm refused the second, so that one needed no promotion later.',
-        ko: '준비 과정에서 막 참가한 매니저 2대를 강등하는데, 실제 스웜은 두 번째 강등을 거부했어요. 그래서 그 노드는 나중에 승격할 필요가 없었어요.',
       },
     },
   ],
