@@ -73,8 +73,8 @@ safe-release:
         - docker service update --image demo/web:2.0-sick web
       unmet: automatic-rollback
       message:
-        en: 'Set the failure action to `rollback`, then release the broken version.'
-        ko: '실패 시 동작을 `rollback`으로 바꾼 뒤 고장 난 버전을 배포하세요.'
+        en: 'No release has undone itself yet. If one has paused, roll it back before you change anything else.'
+        ko: '아직 스스로 되돌아간 배포가 없어요. 배포가 멈췄다면 다른 설정을 바꾸기 전에 먼저 롤백하세요.'
     - actions:
         - docker service update -q --no-healthcheck --update-order start-first --update-failure-action rollback web
         - docker service update --image demo/web:2.0-sick web

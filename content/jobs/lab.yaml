@@ -46,7 +46,8 @@ steps:
     diagram: replicas
     focus: sweep
     checks:
-      - { service: sweep, mode: global-job, completed: 3 }
+      - { id: everywhere, service: sweep, mode: global-job }
+      - { service: sweep, completed: 3 }
     outputs:
       swept:
         run: docker service ps sweep
@@ -54,8 +55,8 @@ steps:
         columns: [NODE, DESIRED STATE, CURRENT STATE]
 
   dump:
-    diagram: data
-    focus: [db, dump]
+    diagram: replicas
+    focus: dump
     setup:
       - docker service ls -q | xargs -r docker service rm > /dev/null; sleep 3
       - { file: /tmp/database.sh, from: database.sh }
@@ -79,8 +80,8 @@ steps:
         mark: ^0
 
   schedule:
-    diagram: data
-    focus: [db, shop_backup]
+    diagram: replicas
+    focus: shop_backup
     setup:
       - docker service rm dump
       - docker service scale db=1

@@ -33,10 +33,10 @@ per-node:
   nearMisses:
     - actions:
         - docker service create -d --name sweep --mode replicated-job --replicas 3 alpine hostname
-      unmet: { service: sweep, mode: global-job }
+      unmet: everywhere
       message:
-        en: sweep is in replicated-job mode, but it should be global-job.
-        ko: sweep은 replicated-job 모드예요. global-job 모드여야 해요.
+        en: "There's no `sweep` that runs once on every node."
+        ko: '노드마다 한 번씩 실행되는 `sweep` 잡이 아직 없어요.'
     - actions:
         - docker node update --availability drain swarm-worker2
         - docker service create -d --name sweep --mode global-job alpine hostname

@@ -41,7 +41,7 @@ steps:
     diagram: placement
     focus: web
     checks:
-      - { node: swarm-worker2, availability: pause }
+      - { id: closed, node: swarm-worker2, availability: pause }
       - { service: web, running: 9 }
       - { tasks: web, node: swarm-worker2, running: 2 }
     conditions:
@@ -63,7 +63,8 @@ steps:
     setup:
       - visitors: 8080
     checks:
-      - { node: swarm-worker1, availability: drain, idle: true }
+      - { id: cleared, node: swarm-worker1, availability: drain }
+      - { node: swarm-worker1, idle: true }
       - { service: web, running: 9 }
     conditions:
       emptied:

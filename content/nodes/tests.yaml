@@ -33,10 +33,10 @@ pause:
   nearMisses:
     - actions:
         - docker service scale -d web=9
-      unmet: { node: swarm-worker2, availability: pause }
+      unmet: closed
       message:
-        en: swarm-worker2's availability is Active, but it should be Pause.
-        ko: swarm-worker2의 가용성은 지금 Active예요. Pause여야 해요.
+        en: "`swarm-worker2` doesn't have the right availability yet."
+        ko: '`swarm-worker2`의 AVAILABILITY 값이 아직 맞지 않아요.'
     - actions:
         - docker node update --availability drain swarm-worker2
         - docker service scale -d web=9
@@ -54,10 +54,10 @@ drain:
   nearMisses:
     - actions:
         - docker node update --availability pause swarm-worker1
-      unmet: { node: swarm-worker1, availability: drain }
+      unmet: cleared
       message:
-        en: swarm-worker1's availability is Pause, but it should be Drain.
-        ko: swarm-worker1의 가용성은 지금 Pause예요. Drain이어야 해요.
+        en: "`swarm-worker1` doesn't have the right availability yet."
+        ko: '`swarm-worker1`의 AVAILABILITY 값이 아직 맞지 않아요.'
     - actions:
         - docker node update --availability drain swarm-worker1
         - docker service scale -d web=6

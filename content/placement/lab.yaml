@@ -22,7 +22,8 @@ steps:
       - docker service create -d --name monitor --constraint node.role==manager demo/web:1.0
       - until: { service: monitor, running: 1 }
     checks:
-      - { service: portainer, running: 1, constraint: node.role==manager }
+      - { service: portainer, running: 1 }
+      - { id: managers-only, service: portainer, constraint: node.role==manager }
       - { service: portainer, repository: portainer/portainer-ce, quiet: true, since: 2 }
     outputs:
       placed:
@@ -77,7 +78,7 @@ steps:
     checks:
       - { service: wide, running: 6 }
       - { tasks: wide, node: swarm-worker2, running: 3 }
-      - { service: wide, placement-pref: node.labels.rack }
+      - { id: prefers, service: wide, placement-pref: node.labels.rack }
     conditions:
       by-rack:
         - { service: wide, placement-pref: node.labels.rack, running: 6 }

@@ -8,14 +8,14 @@ role:
   nearMisses:
     - actions:
         - docker service create --name portainer -d -p 9000:9000 --mount type=bind,source=/var/run/docker.sock,target=/var/run/docker.sock portainer/portainer-ce
-      unmet: { service: portainer, constraint: node.role==manager }
+      unmet: managers-only
       message:
-        en: Swarm could still place portainer on swarm-worker1.
-        ko: portainer가 아직 swarm-worker1에도 배치될 수 있어요.
+        en: 'No constraint keeps `portainer` on the managers yet.'
+        ko: '`portainer`를 매니저에 묶어 두는 제약 조건이 아직 없어요.'
     - actions:
         - docker node update --availability drain swarm-worker1; docker node update --availability drain swarm-worker2
         - docker service create --name portainer -d -p 9000:9000 --mount type=bind,source=/var/run/docker.sock,target=/var/run/docker.sock portainer/portainer-ce
-      unmet: { service: portainer, constraint: node.role==manager }
+      unmet: managers-only
     - actions:
         - docker service create --name portainer -d --constraint node.role=manager -p 9000:9000 --mount type=bind,source=/var/run/docker.sock,target=/var/run/docker.sock portainer/portainer-ce
       unmet: { service: portainer, running: 1 }
@@ -127,7 +127,7 @@ spread:
     - actions:
         - docker node update --availability drain swarm-manager
         - docker service create -d --name wide --replicas 6 nginx
-      unmet: { service: wide, placement-pref: node.labels.rack }
+      unmet: prefers
     - actions:
         - docker service create -d --name wide --replicas 6 nginx
       unmet: { tasks: wide, node: swarm-worker2, running: 3 }

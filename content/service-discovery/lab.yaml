@@ -90,6 +90,7 @@ steps:
         run: '! docker service inspect -f ''{{json .Spec.TaskTemplate.ContainerSpec.Env}}'' shop | grep -q ''"DB=[0-9]'''
         quiet: true
       - { service: db, publish: none, quiet: true }
+      - { service: shop, repository: demo/api, quiet: true }
     faults:
       old-address:
         setup:

@@ -186,6 +186,9 @@ lost-database/no-tasks:
     - actions:
         - docker service update --force shop
       unmet: works
+    - actions:
+        - docker service update -d --image nginx shop
+      unmet: { service: shop, repository: demo/api }
   expects:
     - at: start
       run: curl -s 192.168.99.101:8080

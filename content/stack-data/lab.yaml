@@ -74,7 +74,8 @@ steps:
       - file: /root/shop.yml
         from: new-config/shop.yml
     checks:
-      - { service: store_redis, stack: store, volume: shop_data, target: /data }
+      - { service: store_redis, stack: store }
+      - { id: old-volume, service: store_redis, volume: shop_data, target: /data }
       - { service: store_redis, running: 1, constraint: node.hostname==swarm-worker1 }
       - { id: in-the-file, file: /root/shop.yml, contains: shop_data, quiet: true }
     solution:

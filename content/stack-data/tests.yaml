@@ -124,7 +124,7 @@ rename:
     - actions:
         - "echo '    name: data' >> shop.yml"
         - docker stack deploy -c shop.yml store
-      unmet: { service: store_redis, volume: shop_data, target: /data }
+      unmet: old-volume
     - actions:
         - docker stack deploy -c shop.yml store
         - docker service update --mount-add source=shop_data,target=/data store_redis

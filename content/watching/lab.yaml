@@ -52,7 +52,8 @@ steps:
     diagram: data
     focus: [swarm-manager, swarm-worker1, swarm-worker2]
     checks:
-      - { service: clean, mode: global-job, completed: 3 }
+      - { id: everywhere, service: clean, mode: global-job }
+      - { service: clean, completed: 3 }
       - id: pruned
         # An earlier attempt may have left nothing to prune.
         run: |

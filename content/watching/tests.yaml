@@ -49,7 +49,7 @@ clean:
       unmet: { service: clean, completed: 3 }
     - actions:
         - docker service create --name clean --mode global -d --restart-condition none --mount type=bind,source=/var/run/docker.sock,target=/var/run/docker.sock docker:cli docker image prune -af
-      unmet: { service: clean, mode: global-job }
+      unmet: everywhere
     - actions:
         - docker service create --name clean --mode global-job --mount type=bind,source=/var/run/docker.sock,target=/var/run/docker.sock docker:cli
       unmet: pruned
