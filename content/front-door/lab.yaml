@@ -56,6 +56,10 @@ steps:
     checks:
       - { proxy: front_proxy, forwards-to: site_blog }
       - { id: in-the-file, run: 'test $(grep -c server.port site.yml) -ge 2', quiet: true, since: 2 }
+      - id: apart
+        run: '! for i in 1 2 3 4; do curl -s -m 3 http://shop.lab.test; done | grep -qw blog'
+        quiet: true
+        since: 3
     solution:
       - curl http://blog.lab.test
       - docker service logs --raw --tail 2 front_proxy
@@ -198,6 +202,10 @@ steps:
       - { tasks: front_proxy, kept: true, quiet: true, since: 2 }
       # Traefik may not have read the latest labels yet.
       - { id: domain, run: 'sleep 16; curl -sk -m 3 https://docs.lab.test | grep -q "^web "', quiet: true, since: 2 }
+      - id: apart
+        run: '! for i in 1 2 3; do curl -sk -m 3 https://docs.lab.test; done | grep -qwE "shop|blog"'
+        quiet: true
+        since: 3
     solution:
       - docker service update -q --label-add traefik.enable=true --label-add 'traefik.http.routers.docs.rule=Host(`docs.lab.test`)' --label-add traefik.http.services.docs.loadbalancer.server.port=80 docs
       - until: { service: front_proxy, stable-for: 16s }

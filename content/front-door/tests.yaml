@@ -84,6 +84,13 @@ port-missing:
         - until: { service: front_proxy, stable-for: 16s }
         - curl http://blog.lab.test
       unmet: in-the-file
+    - actions:
+        - { file: /root/site.yml, from: port-missing/site.yml }
+        - sed -i s/services.blog/services.shop/ site.yml
+        - docker stack deploy -c site.yml site
+        - until: { service: front_proxy, stable-for: 16s }
+        - for i in 1 2 3 4; do curl http://blog.lab.test; done
+      unmet: apart
   expects:
     - at: start
       run: curl http://blog.lab.test

@@ -47,7 +47,7 @@ steps:
     focus: sweep
     checks:
       - { id: everywhere, service: sweep, mode: global-job }
-      - { service: sweep, completed: 3 }
+      - { service: sweep, completed: 3, quiet: true }
     outputs:
       swept:
         run: docker service ps sweep

@@ -43,7 +43,7 @@ steps:
     checks:
       - { id: closed, node: swarm-worker2, availability: pause }
       - { service: web, running: 9 }
-      - { tasks: web, node: swarm-worker2, running: 2 }
+      - { id: same-two, tasks: web, node: swarm-worker2, running: 2 }
     conditions:
       passed-over:
         - { node: swarm-worker2, availability: pause }

@@ -40,7 +40,7 @@ pause:
     - actions:
         - docker node update --availability drain swarm-worker2
         - docker service scale -d web=9
-      unmet: { tasks: web, node: swarm-worker2, running: 2 }
+      unmet: same-two
   expects:
     - run: docker service ps -f desired-state=running --format '{{.Node}}' web | sort | uniq -c | sed 's/^ *//'
       stdout: |

@@ -64,7 +64,7 @@ steps:
     checks:
       - { service: shop_web, exists: false }
       - { service: shop_redis, exists: false }
-      - { volume: shop_data, hosts: '>= 1' }
+      - { volume: shop_data, hosts: '>= 1', quiet: true }
       - { id: whole, run: 'test -z "$(docker config ls -q -f name=shop_)"', quiet: true, since: 2 }
 
   rename:

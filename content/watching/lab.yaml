@@ -53,7 +53,7 @@ steps:
     focus: [swarm-manager, swarm-worker1, swarm-worker2]
     checks:
       - { id: everywhere, service: clean, mode: global-job }
-      - { service: clean, completed: 3 }
+      - { service: clean, completed: 3, quiet: true }
       - id: pruned
         # An earlier attempt may have left nothing to prune.
         run: |

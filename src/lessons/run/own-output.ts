@@ -36,7 +36,7 @@ export interface OwnOutput {
 
 /** States that last, unlike `Starting`, and counts of replicas. */
 const states = /\b(?:Running|Complete|Failed|Rejected|Pending|Down|Leader|Reachable|Unreachable)\b|(?<= )\d+\/\d+\b/g;
-const failure = /^(?:error|no such|unknown|(?:-?bash|curl|docker|wget):)/i;
+const failure = /^(?:error|no such|unknown|(?:-?bash|curl|docker|wget):|.*: no such file or directory$)/i;
 
 /** Describes the output `name` of a step, of which `sample` is the recording. */
 export function patternOf(lesson: Lesson, step: string, name: string, sample: readonly ShownLine[]): OutputPattern {

@@ -24,6 +24,7 @@ test("an empty blank doesn't run, a wrong value does, and the right one gets a t
   await expect.poll(() => manager.text(), labTime).toContain('is in use');
   expect((await manager.text()).match(/secret rm/g)).toHaveLength(1);
   await expect(blanks.getByText(w.wrongCommand)).toBeVisible();
+  await expect(field).toHaveAttribute('aria-invalid', 'true');
   await expect(blanks.getByText(w.done)).toBeHidden();
   await manager.enter();
   await manager.run('docker secret rm my_mysql_password');
@@ -35,6 +36,16 @@ test("an empty blank doesn't run, a wrong value does, and the right one gets a t
 
 test.describe('on a phone', () => {
   test.use(phone);
+
+  test('a wrong value that makes the command wait forever can be stopped without the keyboard', async ({ page }) => {
+    await page.goto('/en/placement/#role');
+    const [blanks, manager] = [blanksIn(page, 'role'), new HostTerminal(page, 'swarm-manager')];
+    await blanks.getByRole('combobox').selectOption('node.labels.role==manager');
+    await run(blanks).tap();
+    await page.getByRole('button', { name: 'Ctrl+C' }).tap(labTime);
+    await manager.expectPrompt();
+    await expect(page.locator('[data-diagram]')).toContainText('labels.role==manager');
+  });
 
   test('the suggestions lead to the blanks, which offer choices and hosts', async ({ page }) => {
     await page.goto('/en/secrets/#inside');

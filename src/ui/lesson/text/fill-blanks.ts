@@ -14,6 +14,7 @@ function pick(select: HTMLSelectElement): void {
 }
 
 const fieldsOf = (block: Element): HTMLElement[] => [...block.querySelectorAll<HTMLElement>(`.${css.field}`)];
+const controlsOf = (field: Element): HTMLElement[] => [...field.querySelectorAll<HTMLElement>('input, select')];
 const valueOf = (field: Element): string => field.querySelector('input')!.value.trim();
 const hostList = (block: Element): HTMLSelectElement | null => block.querySelector(`.${css.host}`);
 
@@ -23,17 +24,20 @@ export const choosesHost = (block: Element): boolean => hostList(block) !== null
 function firstEmpty(block: Element): HTMLElement | undefined {
   const controls = fieldsOf(block)
     .filter((field) => valueOf(field) === '')
-    .flatMap((field) => [...field.querySelectorAll<HTMLElement>('input, select')]);
+    .flatMap(controlsOf);
   const hosts = hostList(block);
   return controls.find((each) => each.checkVisibility()) ?? (hosts?.value === '' ? hosts : undefined);
 }
 
 /** Says so if a blank has one of the author's wrong choices, because Docker may well accept it. */
 export function pointOutWrongChoice(block: HTMLElement, say: (text: string) => void): void {
-  const values = fieldsOf(block).map(valueOf);
-  const isWrong = blanksOf(block.dataset['template']!).some(
-    ({ answer, choices }, i) => values[i] !== answer && choices.includes(values[i]!),
-  );
+  const blanks = blanksOf(block.dataset['template']!);
+  const wrong = fieldsOf(block).filter((field, i) => {
+    const { answer, choices } = blanks[i]!;
+    return valueOf(field) !== answer && choices.includes(valueOf(field));
+  });
+  for (const control of wrong.flatMap(controlsOf)) control.ariaInvalid = 'true';
+  const isWrong = wrong.length > 0;
   const mistake = block.querySelector<HTMLElement>(`.${css.mistake}`)!;
   mistake.hidden = !isWrong;
   if (isWrong) say(mistake.textContent);
@@ -67,6 +71,7 @@ export function startBlanks(until: AddEventListenerOptions): void {
     const block = target instanceof Element && blanksAround(target);
     if (!block) return;
     if (target instanceof HTMLSelectElement) pick(target);
+    for (const control of controlsOf(target.closest(`.${css.field}`) ?? target)) control.ariaInvalid = null;
     for (const notice of block.querySelectorAll<HTMLElement>(`.${css.lacking}, .${css.mistake}`)) notice.hidden = true;
   };
   const onKey = ({ key, target, isComposing, altKey, repeat }: KeyboardEvent): void => {

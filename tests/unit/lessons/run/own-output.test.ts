@@ -26,6 +26,12 @@ test.each([table('Preparing', 'Preparing'), table('Running'), 'no such service: 
   (output) => expect(own({ run }, table('Running', 'Running'), output)).toBeUndefined(),
 );
 
+test("a missing file's error is not taken for the output", () => {
+  const source = { run: 'grep -c teapot shop.sql' };
+  expect(own(source, '137', '137')).toBeDefined();
+  expect(own(source, '137', 'grep: shop.sql: No such file or directory')).toBeUndefined();
+});
+
 test('a table that still lacks a row is not taken, even if it has the marked one', () => {
   expect(own({ run, mark: /Leader/ }, table('Leader', 'Ready'), table('Leader'))).toBeUndefined();
 });

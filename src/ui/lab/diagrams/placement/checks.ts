@@ -5,8 +5,9 @@ import { code } from '../../map/model/code.ts';
 import type { Candidate, Words } from './situation.ts';
 import type { IconName } from '../../../controls/icons.tsx';
 
-/** Without the prefix that nearly every key has. */
-export const shortKey = (key: string): string => key.replace(/^node\.(?:labels\.)?/i, '');
+/** Without the prefix that nearly every key has. A label keeps it if it would look like one of a node's own properties. */
+export const shortKey = (key: string): string =>
+  key.replace(/^node\.(?:labels\.(?!(?:role|hostname|id|ip|platform\.\w+)(?![\w.-])))?/i, '');
 
 const rounded = (n: number): number => Math.round(n * 100) / 100;
 

@@ -16,7 +16,7 @@ export const editor: typeof en.editor = {
   discardAsk: '저장하지 않은 {path}의 변경 내용을 버릴까요?',
   changedOnHost: '저장하지 못했어요. 파일을 연 뒤에 호스트에서 내용이 바뀌었어요.',
   readsSaved:
-    '편집기에서 고친 내용이 아직 저장되지 않아서, Docker는 전에 저장된 `{path}`를 읽었어요. 저장한 뒤 다시 실행하세요.',
+    '편집기에서 고친 내용이 아직 저장되지 않아서, Docker는 전에 저장된 `{path}` 파일을 읽었어요. 저장한 뒤 다시 실행하세요.',
   newFile: '새 파일',
   noFile:
     '위에서 파일을 열거나, 갖고 있는 파일을 여기에 끌어다 놓으세요. 터미널에서 vi나 nano로 연 파일도 여기에 나타나요.',
