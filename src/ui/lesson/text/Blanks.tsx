@@ -11,7 +11,7 @@ import { Icon } from '../../controls/icons.tsx';
 import { fill } from '../../words/index.ts';
 import { commonWords } from '../../words/sections/common.ts';
 import { recallWords } from '../../words/sections/recall.ts';
-import { CodeLines } from './CodeLines.tsx';
+import { CodeLines, withBreaks } from './CodeLines.tsx';
 import type { TextScope } from './scope.ts';
 import * as css from './blanks.module.css';
 import * as commandCss from './command-block.module.css';
@@ -39,7 +39,8 @@ export function Blanks({ node, scope: { locale, lesson, host, isOnOneHost }, chi
   const drawLine = (line: string, index: number): ComponentChild[] => {
     const above = blanksOf(shown.split('\n').slice(0, index).join('\n')).length;
     return partsOf(line).map((part, i, parts) => {
-      if (typeof part === 'string') return isOneLine ? <CommandWords key={i} line={part} splitsValues /> : part;
+      if (typeof part === 'string')
+        return isOneLine ? <CommandWords key={i} line={part} splitsValues /> : withBreaks(part);
       const before = (parts[i - 1] as string).trim().split(/\s+/).at(-1)!;
       const label = fill(before ? w.blankAfter : w.blank, { n: above + (i + 1) / 2, count, before });
       return <Field key={i} blank={part} label={label} />;

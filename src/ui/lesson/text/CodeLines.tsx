@@ -25,8 +25,10 @@ export function CodeLines({ text, tokens, newLines, draw = withBreaks }: Props):
 export const drawToken = ([text, kind]: Token): ComponentChild =>
   kind ? h('span', { 'data-token': kind }, ...withBreaks(text)) : text;
 
-/** Lets a long label or path wrap between its parts, rather than in the middle of one. */
-const withBreaks = (text: string): ComponentChild[] =>
-  /\S{24}/.test(text)
-    ? text.split(/(?=[./][a-z_])/i).flatMap((part, i) => (i > 0 ? [h('wbr', {}), part] : part))
-    : [text];
+/** Lets a long label or path wrap between its parts, rather than in the middle of one, and keeps an option whole. */
+export const withBreaks = (text: string): ComponentChild[] =>
+  text.split(/(?<!\S)(--[\w-]{1,22})(?!\S)/).flatMap((piece, n): ComponentChild[] => {
+    if (n % 2 === 1) return [h('span', { class: css.option }, piece)];
+    if (!/\S{24}/.test(piece)) return [piece];
+    return piece.split(/(?=[./][a-z_])/i).flatMap((part, i) => (i > 0 ? [h('wbr', {}), part] : part));
+  });
