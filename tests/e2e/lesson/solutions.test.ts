@@ -30,7 +30,8 @@ for (const [lesson, language] of walks)
     { tag: [`@${lesson.id}`, '@full'] },
     async ({ page }) => {
       const t = words[language];
-      await page.goto(`/${language}/${lesson.id}/`);
+      // A step's solution is that of its first fault.
+      await page.goto(`/${language}/${lesson.id}/?fault=1`);
       const manager = new HostTerminal(page, 'swarm-manager');
       await manager.enter();
 

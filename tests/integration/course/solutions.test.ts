@@ -12,16 +12,27 @@ import { watchForStall } from './rests.ts';
 const eventBudget = 200_000;
 
 /**
- * A cluster's state without values that may differ between two runs: IDs, times and the nodes that the scheduler chose.
+ * A cluster's state without values that may differ between two runs: IDs, times, the nodes that the scheduler chose, and
+ * which tasks of a crash loop happen to be up.
  */
 function comparable({ swarm }: View): unknown {
-  const live = Object.values(swarm?.tasks ?? {}).filter((task) => task.desiredState === 'running');
+  const tasks = Object.values(swarm?.tasks ?? {});
+  const crashes = (service: string): boolean =>
+    tasks.filter(({ serviceName, upToDate, state }) => serviceName === service && upToDate && state === 'failed')
+      .length > 1;
+  const live = tasks.filter((task) => task.desiredState === 'running' && !crashes(task.serviceName));
   return {
     nodes: Object.values(swarm?.nodes ?? {})
       .map((node) => [node.hostname, node.state, node.availability, node.role].join(' '))
       .sort(),
     services: Object.values(swarm?.services ?? {})
-      .map(({ name, mode, running, desired, spec }) => ({ name, mode, running, desired, spec }))
+      .map(({ name, mode, running, desired, spec }) => ({
+        name,
+        mode,
+        running: crashes(name) ? 'crashes' : running,
+        desired,
+        spec,
+      }))
       .sort((a, b) => (a.name < b.name ? -1 : 1)),
     live: live.map((task) => `${task.serviceName} ${task.state} ${task.image}`).sort(),
   };
